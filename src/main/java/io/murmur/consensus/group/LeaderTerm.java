@@ -40,44 +40,797 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the commands of a group while its replica leads, for one term. Not thread-safe.
+/// Executes the commands of a Raft group during one term of its leader. Not thread-safe.
 ///
-/// It knows what the log has beyond the committed rows, and who waits for an answer.
+/// It owns the uncommitted changes, and the replies that wait for their commit.
 final class LeaderTerm {
 
-    /// With so much a batch ends, so that its entry has room in a message.
+    /// The size above which a batch ends, so that its log entry fits into one message.
     private static final long BATCH_BYTES = 1 << 20;
-    /// How much the answers may take up that go to the log only because a later command of their connection does.
-    private static final long EARLIER_ANSWERS_BYTES = 64 << 10;
-    /// A node with so many bytes of answers on their way to it gets no more, or large values that many ask for at
-    /// once would fill the memory of both nodes.
-    private static final long UNCONFIRMED_BYTES = 8 << 20;
-    /// A command that has waited for so many rows reads the others at once. It begins anew after each wait.
-    private static final int LOADS_MAX = 16;
-    /// So does a command that has run for so long.
-    private static final int REPEATED_MILLIS_MAX = 10;
 
-    /// With so many changed rows a round of expiry ends: one row may stand for many pages.
+    /// The most bytes of its predecessors' replies that a write may add to the log.
+    private static final long EARLIER_REPLY_BYTES_MAX = 64 << 10;
+
+    /// The most bytes of replies that may be in flight to one caller before its commands are declined. Without this
+    /// limit, many concurrent reads of large values would fill the memory of both nodes.
+    private static final long UNCONFIRMED_BYTES_MAX = 8 << 20;
+
+    /// The number of waits after which a command reads from disk directly. Each wait restarts the command.
+    private static final int LOADS_MAX = 16;
+
+    /// The running time after which a command reads from disk directly, because a restart would waste too much work.
+    private static final int RESTARTABLE_MILLIS_MAX = 10;
+
+    /// The number of changed rows at which a round of expiry ends. One expired row can free many pages of a collection.
     private static final int EXPIRED_ROWS_MAX = 2_000;
 
-    /// Older notices are dropped. After a start, entries are committed again that were announced long ago.
-    private static final long NOTICE_MILLIS = 10_000;
+    /// The age from which the notices of an inherited entry are dropped. After a restart, a leader commits entries
+    /// again that were announced long ago.
+    private static final long NOTICE_AGE_MILLIS_MAX = 10_000;
 
-    /// The longest wait for a lock. Soon afterwards the caller would take the command for lost.
+    /// The longest wait for a lock. Soon after this time the caller would consider the command lost, and resend it.
     private static final long LOCK_WAIT_NANOS = 2_500_000_000L;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    /// The newest state, for one command.
+    /// The latest uncommitted change of a key.
+    ///
+    /// @param item the new item, or null if the key is deleted
+    /// @param index the index of the entry that makes the change
+    private record UncommittedItem(@Nullable Item item, long index) {}
+
+    private final long term;
+    private final RaftReplica raft;
+    private final Engine engine;
+    private final Rows rows;
+    private final GroupSettings settings;
+    private final Safeguards safeguards;
+    private final SeenCommands seen;
+    private final RandomGenerator random;
+
+    private final PendingReplies replies;
+    private final HeldCommands held = new HeldCommands();
+    private final WaitingLines waitQueues;
+    private final KeyVersions versions;
+    private final LockTable locks;
+    private final Participant participant;
+    private final Flushes flushes;
+    private final Cuts cuts;
+    private final SnapshotSender snapshots;
+    private final Writers writers = new Writers();
+
+    /// The overlay on the committed rows: the keys that uncommitted entries or the open batch change.
+    private final Map<Key, UncommittedItem> uncommittedItems = new LinkedHashMap<>();
+
+    /// The payloads of the uncommitted entries by index, so that they need not be decoded when they are committed.
+    private final LookupTable<Long, Change> uncommittedEntries = new LookupTable<>();
+
+    /// The replies for retries, including those of uncommitted entries and of the open batch.
+    private final ResultMemory loggedReplies;
+
+    /// The group's time as of the last batch, or the time of a transaction if that is later. See [LogTime].
+    private long wallMillis;
+
+    // The open batch.
+    private Map<Key, @Nullable Item> batchChanges = new LinkedHashMap<>();
+    private List<Result> batchResults = new ArrayList<>();
+    private List<Notice> batchNotices = new ArrayList<>();
+    private long batchBytes;
+
+    /// The log index that the open batch has reserved.
+    private long batchIndex;
+
+    /// The highest log index on which the running command depends. Its reply waits until this index is committed.
+    private long readIndex;
+
+    /// The last index of the log after the latest round of expiry.
+    private long expiryIndex;
+
+    /// Whether held commands still have to be checked, because the shard's batch was full at the last check.
+    private boolean isResumeDue;
+
+    /// Starts the term of a replica that has just become the leader.
+    ///
+    /// @param rows the committed rows
+    /// @param state the checkpoint that describes `rows`. This object takes over its results, and modifies them
+    /// @param seen the commands that this replica has received, in this term or before
+    LeaderTerm(
+            RaftReplica raft,
+            Engine engine,
+            Rows rows,
+            Checkpoint state,
+            GroupSettings settings,
+            SeenCommands seen,
+            RandomGenerator random,
+            Now now) {
+        this.term = raft.term();
+        this.raft = raft;
+        this.engine = engine;
+        this.rows = rows;
+        this.settings = settings;
+        this.safeguards = settings.safeguards();
+        this.seen = seen;
+        this.random = random;
+        this.replies = new PendingReplies(raft, settings);
+        this.waitQueues = new WaitingLines(engine);
+        this.versions = new KeyVersions(raft, this::rowIndexOf, safeguards);
+        this.locks = new LockTable(safeguards, now);
+        this.participant = new Participant(locks, safeguards);
+        this.flushes = new Flushes(raft, rows, locks);
+        this.cuts = new Cuts(locks, this::freezeNewest, safeguards);
+        this.snapshots = new SnapshotSender(raft, rows, safeguards);
+        this.loggedReplies = state.results();
+        this.wallMillis = state.wallMillis();
+        if (settings.surroundings().mayShareTransactions()) {
+            locks.load(rows);
+        }
+        overlayInheritedEntries(state.index());
+        locks.beginTerm();
+    }
+
+    /// Adds the entries after `applied` to the newest state. A leader never removes entries from its own log, so it
+    /// can build on them before they are committed.
+    private void overlayInheritedEntries(long applied) {
+        for (long index = applied + 1; index <= raft.lastIndex(); index++) {
+            overlayInheritedEntry(index);
+        }
+    }
+
+    private void overlayInheritedEntry(long index) {
+        Change change = Change.of(raft.entry(index).payload());
+        uncommittedEntries.put(index, change);
+        change.items().forEach((key, item) -> {
+            uncommittedItems.put(key, new UncommittedItem(item, index));
+            locks.note(key, item, index);
+        });
+        change.results().forEach(result -> loggedReplies.add(result, index));
+        wallMillis = change.timeAfter(wallMillis);
+    }
+
+    long term() {
+        return term;
+    }
+
+    // Step 1: a command arrives.
+
+    /// Handles a command from a caller. Runs it now if possible, and otherwise holds it.
+    void submit(Submit submit, GroupStep step) {
+        Arrived command = new Arrived(submit, step.arrivedNanos(), locks.sequence());
+        if (held.addIfBehind(command)) {
+            readAhead(submit, step);
+            return;
+        }
+        HeldCommands.Obstacle obstacle = attempt(command, 0, step);
+        if (obstacle != null) {
+            held.add(command, obstacle);
+        }
+        // If this command released locks, the commands that waited for them go before those that arrive next.
+        resumeUnlocked(step);
+    }
+
+    /// Tries to run a command. If it needs rows from disk, starts to load them.
+    ///
+    /// @param loads the number of times that the command has already waited
+    /// @return null if the command has been handled, and otherwise the reason why it has to wait
+    private HeldCommands.@Nullable Obstacle attempt(Arrived command, int loads, GroupStep step) {
+        boolean splitsBatch = splitsBatch(command.submit().operation());
+        if (splitsBatch) {
+            endBatch(step);
+        }
+        try {
+            run(command, loads >= LOADS_MAX, step);
+        } catch (RowOnDisk missing) {
+            step.load(missing.wanted());
+            return new HeldCommands.OnDisk(missing.wanted());
+        } catch (KeyLocked locked) {
+            return new HeldCommands.Locked(
+                    locked.holder(), command.submit().name().caller(), lockDeadlineOf(command));
+        }
+        if (splitsBatch) {
+            endBatch(step);
+        }
+        return null;
+    }
+
+    /// Returns whether an operation records a log index. The changes before and after it must then be in different
+    /// entries, so that the index tells them apart.
+    private static boolean splitsBatch(GroupOperation operation) {
+        return operation instanceof GroupOperation.Watch
+                || operation instanceof TransactionStep.Observe
+                || operation instanceof FlushStep;
+    }
+
+    // Step 2: admit it.
+
+    /// Executes a new command, or declines it for now. A retry of a logged command gets the logged reply instead.
+    ///
+    /// @param readsDisk whether the command reads from disk directly, instead of throwing [RowOnDisk]
+    /// @throws RowOnDisk if the command has to wait for the disk
+    /// @throws KeyLocked if the command has to wait for a lock
+    private void run(Arrived command, boolean readsDisk, GroupStep step) {
+        Name id = command.submit().name();
+        long startNanos = step.runningNanos();
+        ResultMemory.Known logged = loggedReplies.find(id.caller(), id.number());
+        boolean isNew = logged == null && !loggedReplies.mayHaveForgotten(id.caller(), id.number());
+        if (isNew && mayExecuteNow(command.submit(), step)) {
+            execute(command, readsDisk, startNanos, step);
+        } else if (isNew) {
+            decline(id, step);
+        } else if (logged != null) {
+            replies.addLogged(new Pending(command, logged.reply(), startNanos, step), logged.index());
+        } else {
+            dropObsolete(id, step);
+        }
+    }
+
+    private boolean mayExecuteNow(Submit submit, GroupStep step) {
+        return !raft.isHandingOver(step)
+                && hasPredecessorRun(submit)
+                && hasCapacityForReply(submit)
+                && !mustPostpone(submit.operation(), step);
+    }
+
+    /// Returns whether the previous command of the same connection has run, or is no longer awaited.
+    private boolean hasPredecessorRun(Submit submit) {
+        Caller caller = submit.name().caller();
+        long predecessor = submit.after();
+        return predecessor == 0
+                || !safeguards.has(Safeguard.KEEP_ORDER_OF_CONNECTION)
+                || seen.hasRun(caller, predecessor, term)
+                || loggedReplies.find(caller, predecessor) != null
+                || loggedReplies.mayHaveForgotten(caller, predecessor);
+    }
+
+    /// Returns whether flow control admits a command. It always admits the caller's oldest open command, because the
+    /// caller can confirm replies only by raising its floor past that command. It also admits steps with short replies
+    /// on which other commands may be waiting.
+    private boolean hasCapacityForReply(Submit submit) {
+        return submit.name().number() == submit.floor()
+                || isWithinReplyLimit(submit.name().caller())
+                || submit.operation() instanceof FlushStep
+                || (submit.operation() instanceof TransactionStep step && step.hasShortReply());
+    }
+
+    private boolean isWithinReplyLimit(Caller caller) {
+        return seen.unconfirmedBytes(caller) <= UNCONFIRMED_BYTES_MAX;
+    }
+
+    /// Returns whether an operation of this kind cannot run at the moment:
+    ///
+    /// - A flush can block transactions across groups.
+    /// - A backup can delay their commits.
+    /// - A listing reads only the committed rows. Until this leader has committed an entry, those may lack writes that
+    ///   an earlier leader has acknowledged.
+    private boolean mustPostpone(GroupOperation operation, GroupStep step) {
+        return (operation instanceof TransactionStep.Observe && flushes.holdsTransactions())
+                || cuts.holdsBack(operation, step.now())
+                || (operation instanceof GroupOperation.Walk && !raft.isReady());
+    }
+
+    /// Tells the caller that this attempt had no effect, and that it should resend the command.
+    private void decline(Name id, GroupStep step) {
+        step.send(id.caller().node(), new Declined(id, false, raft.leader()));
+    }
+
+    /// Drops a command that is below its caller's floor, or whose node has used a higher start number. In the second
+    /// case the sender is told that number, because it may be a newer process that has chosen its own too low.
+    private void dropObsolete(Name id, GroupStep step) {
+        long latestStart = loggedReplies.startOf(id.caller().node());
+        if (latestStart > id.caller().start()) {
+            step.send(id.caller().node(), new GroupMessage.Outdated(id, false, latestStart));
+        }
+    }
+
+    // Step 3: execute it.
+
+    /// Executes a command in a new workspace, and records the outcome. If the command is aborted, its changes are
+    /// discarded and the error becomes its reply.
+    private void execute(Arrived command, boolean readsDisk, long startNanos, GroupStep step) {
+        Submit submit = command.submit();
+        readIndex = 0;
+        NewestKeys state = newestKeysFor(submit.operation(), readsDisk, step);
+        Workspace workspace = openWorkspace(state, timeFor(submit.operation(), step), settings.changeBytesMax());
+        Reply earlierReply = earlierReplyTo(submit.name());
+        Reply reply;
+        try {
+            reply = earlierReply == null ? dispatch(command, state, workspace) : earlierReply;
+            checkLocks(command, state, workspace);
+            workspace.requireRoom(Replies.weightOf(reply));
+        } catch (KeyLocked locked) {
+            if (mayWaitForLock(submit.name().caller(), lockDeadlineOf(command), step)) {
+                throw locked;
+            }
+            workspace = emptyWorkspace(step);
+            reply = locked.reply();
+        } catch (CommandDefect defect) {
+            workspace = emptyWorkspace(step);
+            reply = defect.reply();
+        } catch (Aborted aborted) {
+            workspace = emptyWorkspace(step);
+            reply = aborted.reply();
+        }
+        recordOutcome(command, workspace, reply, earlierReply != null, startNanos, step);
+    }
+
+    /// Returns the reply of an earlier attempt that ran in this term and was not logged, or null if there is none. That
+    /// reply must stand, because later commands of the connection may have run since.
+    private @Nullable Reply earlierReplyTo(Name id) {
+        return safeguards.has(Safeguard.RUN_ONCE_PER_TERM) ? seen.unloggedReply(id, term) : null;
+    }
+
+    /// Passes an operation to the class that implements it, and returns the reply.
+    private Reply dispatch(Arrived arrived, NewestKeys state, Workspace workspace) {
+        Submit submit = arrived.submit();
+        Blocked keepsWaiting = submit.waiter() == null
+                ? null
+                : waitQueues.behindOthers(submit.name().caller().node(), submit.waiter());
+        if (keepsWaiting != null) {
+            // The retry of a blocking command must not overtake the clients that are being woken.
+            workspace.block(keepsWaiting);
+            return Replies.NO_LISTING;
+        }
+        Client client = submit.client();
+        return switch (submit.operation()) {
+            case GroupOperation.Command(var command) -> engine.runKnown(command, workspace, client);
+            case GroupOperation.Transaction transaction -> executeTransaction(transaction, workspace, client);
+            case GroupOperation.Watch(var command) ->
+                versions.watch(command, client.database(), workspace, () -> indexToAwait(workspace));
+            case TransactionStep step ->
+                participant.answer(step, workspace, new ParticipantContext(state, workspace, client));
+            case FlushStep step -> flushes.answer(step, workspace, state, state.step.now());
+            case GroupOperation.Walk walk -> {
+                checkReservedKeys(workspace);
+                yield KeyPages.answer(walk, rows, workspace);
+            }
+            case GroupOperation.Cut(var command) -> {
+                dependOn(locks.lastIndex());
+                yield cuts.answer(command, arrived.sequence(), workspace, state.step.now());
+            }
+            case CrossGroup _ -> throw new InvariantViolation("only a coordinator accepts commands for several groups");
+        };
+    }
+
+    /// Executes the commands of an `EXEC`. Returns nil instead if a watched key has changed.
+    private Reply executeTransaction(GroupOperation.Transaction transaction, Workspace workspace, Client client) {
+        for (Watched watched : transaction.watched()) {
+            if (versions.hasChanged(watched, workspace)) {
+                return Replies.NO_LISTING;
+            }
+        }
+        return engine.runAll(transaction.commands(), workspace, client);
+    }
+
+    /// Checks the keys that a command has used against the locks of transactions across groups.
+    ///
+    /// @throws KeyLocked if the command has to wait
+    private void checkLocks(Arrived command, NewestKeys state, Workspace workspace) {
+        GroupOperation operation = command.submit().operation();
+        if (operation instanceof TransactionStep && !(operation instanceof TransactionStep.Unlocked)) {
+            // The participant has checked the locks itself, so the reply depends on the state of the lock table.
+            dependOn(locks.lastIndex());
+        } else if (state.readKeys != null) {
+            locks.check(state.readKeys.keySet(), workspace.changes().keySet());
+            if (state.hasListed || operation instanceof GroupOperation.Walk) {
+                locks.checkListing(command.sequence());
+            }
+        }
+    }
+
+    /// Aborts a listing while an uncommitted entry changes a key of a namespace that is being added or is changing its
+    /// protocol. Such a change is preceded by a search for the namespace's keys. A listing shows only committed rows,
+    /// so the search would miss a write that commits later.
+    private void checkReservedKeys(Workspace workspace) {
+        if (safeguards.has(Safeguard.SEARCH_AFTER_WRITES)
+                && uncommittedItems.keySet().stream().anyMatch(workspace.surroundings()::isReserved)) {
+            throw new Aborted("TRYAGAIN", "writes to a namespace that is being changed are not committed yet");
+        }
+    }
+
+    // Step 4: record its outcome.
+
+    /// Adds a write to the open batch, or queues the reply of a read.
+    ///
+    /// @param isRetry whether the reply comes from an earlier attempt, so that nothing was executed now
+    private void recordOutcome(
+            Arrived command, Workspace workspace, Reply outcome, boolean isRetry, long startNanos, GroupStep step) {
+        Submit submit = command.submit();
+        Reply reply = isRetry ? outcome : noteBlockingAttempt(submit, workspace, outcome, step);
+        boolean mustBeLogged = workspace.changedBytes() != 0 || submit.mayHaveRun() || isRetry;
+        if (mustBeLogged && mayLogEarlierReplies(submit)) {
+            recordWrite(command, workspace, reply, startNanos, step);
+        } else if (!mustBeLogged) {
+            recordRead(command, workspace, reply, startNanos, step);
+        } else {
+            // The caller gets the earlier replies in a moment. When it resends this command, they need not be logged.
+            decline(submit.name(), step);
+        }
+    }
+
+    /// Updates the wait queues if the command is a blocking one, and returns the reply for its caller. That is `reply`,
+    /// unless the command found no data and its client has to wait.
+    private Reply noteBlockingAttempt(Submit submit, Workspace workspace, Reply reply, GroupStep step) {
+        GroupMessage.Waiter waiter = submit.waiter();
+        if (waiter == null) {
+            return reply;
+        }
+        Blocked blocked = workspace.takeBlocked();
+        waitQueues.attempted(submit.name().caller().node(), waiter, blocked, submit.client(), step.now());
+        return blocked == null ? reply : BlockedCalls.replyTo(blocked);
+    }
+
+    /// Returns whether the unlogged replies of a command's predecessors are small enough to be logged with it.
+    private boolean mayLogEarlierReplies(Submit submit) {
+        return seen.unloggedBytes(submit.name().caller(), submit.after(), term) <= EARLIER_REPLY_BYTES_MAX;
+    }
+
+    /// Adds the changes and the reply of a command to the open batch, and ends the batch if it is full.
+    private void recordWrite(Arrived command, Workspace workspace, Reply reply, long startNanos, GroupStep step) {
+        Submit submit = command.submit();
+        long index = raft.lastIndex() + 1;
+        replies.addLogged(new Pending(command, reply, startNanos, step), index);
+        // The client does not know about keys that its command found expired, so it needs invalidations despite NOLOOP.
+        long writer = workspace.lookups().hasExpired() ? 0 : submit.client().writer();
+        addChanges(workspace, index, writer);
+        addReplies(submit, reply, index);
+
+        long bytes = workspace.changedBytes() + Replies.weightOf(reply);
+        step.grew(bytes);
+        batchBytes += bytes;
+        if (batchBytes > BATCH_BYTES) {
+            endBatch(step);
+        }
+    }
+
+    /// Queues the reply of a command that is not logged.
+    private void recordRead(Arrived command, Workspace workspace, Reply reply, long startNanos, GroupStep step) {
+        workspace.lookups().report();
+        seen.ran(command.submit().name(), term, reply, false);
+        replies.addRead(new Pending(command, reply, startNanos, step), readIndex);
+    }
+
+    /// Adds the changes of a workspace to the open batch and to the newest state.
+    ///
+    /// @param index the index of the entry that the open batch becomes
+    /// @param writer the `NOLOOP` connection that made the changes, or 0. See [Writers]
+    private void addChanges(Workspace workspace, long index, long writer) {
+        if (isBatchEmpty()) {
+            batchIndex = index;
+        }
+        workspace.changes().forEach((key, item) -> {
+            int sizeBefore = batchChanges.size();
+            batchChanges.put(key, item);
+            writers.note(key, writer, batchChanges.size() > sizeBefore);
+            uncommittedItems.put(key, new UncommittedItem(item, index));
+            waitQueues.note(key);
+            locks.note(key, item, index);
+            if (item == null && !HiddenKeys.isHidden(key)) {
+                versions.noteDeleted(key, index);
+            }
+        });
+        batchNotices.addAll(workspace.notices());
+        workspace.lookups().report();
+    }
+
+    /// Adds the reply of a command to the open batch, together with the unlogged replies of its predecessors.
+    private void addReplies(Submit submit, Reply reply, long index) {
+        Name id = submit.name();
+        seen.ran(id, term, reply, true);
+        if (safeguards.has(Safeguard.LOG_EARLIER_ANSWERS)) {
+            seen.takeUnlogged(id.caller(), submit.floor(), submit.after(), term)
+                    .forEach(earlier -> addResult(earlier, index));
+        }
+        if (safeguards.has(Safeguard.REMEMBER_RESULTS)) {
+            addResult(new Result(id.caller(), id.number(), submit.floor(), reply), index);
+        }
+    }
+
+    private void addResult(Result result, long index) {
+        batchResults.add(result);
+        loggedReplies.add(result, index);
+    }
+
+    // Step 5: replicate the batch.
+
+    /// Ends the open batch. Appends its changes to the log, starts the confirmation of its reads, wakes the blocked
+    /// clients that can now be served, and sends the result to the followers.
+    void endBatch(GroupStep step) {
+        if (!isBatchEmpty()) {
+            appendBatch(step);
+        }
+        replies.endBatch(step);
+        waitQueues.wake(_ -> openWorkspace(true, settings.changeBytesMax(), step), step.now(), step::send);
+        raft.flush(step);
+    }
+
+    private boolean isBatchEmpty() {
+        return batchChanges.isEmpty() && batchResults.isEmpty();
+    }
+
+    /// Appends the open batch to the log as one entry, and opens an empty batch.
+    private void appendBatch(GroupStep step) {
+        wallMillis = groupTime(step);
+        Change change = new Change(wallMillis, batchChanges, batchResults, batchNotices);
+        long index = raft.append(change.encoded(), step);
+        Invariant.check(index == batchIndex, "no other entry may be appended while a batch is open");
+        uncommittedEntries.put(index, change);
+        writers.endBatch(index);
+
+        batchChanges = new LinkedHashMap<>();
+        batchResults = new ArrayList<>();
+        batchNotices = new ArrayList<>();
+        batchBytes = 0;
+    }
+
+    // Step 6: the entry is committed.
+
+    /// Returns the payload of an entry that has just been committed, and announces its notices to the subscribers.
+    Change takeCommitted(LogEntry entry, GroupStep step) {
+        Change cached = uncommittedEntries.remove(entry.index());
+        Change change = cached != null ? cached : Change.of(entry.payload());
+        if (!change.notices().isEmpty() && (entry.term() == term || isRecent(change, step))) {
+            step.announce(new GroupMessage.Announced(entry.index(), entry.term(), change.notices()));
+        }
+        return change;
+    }
+
+    private boolean isRecent(Change change, GroupStep step) {
+        return Math.abs(groupTime(step) - change.wallMillis()) < NOTICE_AGE_MILLIS_MAX;
+    }
+
+    /// Returns the `NOLOOP` connection that alone changed each key of a committed entry, see [Writers#take].
+    Map<Key, Long> takeWriters(long index) {
+        return writers.take(index);
+    }
+
+    /// Records that the committed rows now include the change of a key by the entry at `index`. The key leaves the
+    /// overlay, unless a later entry changes it again.
+    void committed(Key key, long index) {
+        UncommittedItem latest = uncommittedItems.get(key);
+        if (latest != null && latest.index() == index) {
+            uncommittedItems.remove(key);
+        }
+        snapshots.note(key);
+    }
+
+    // Step 7: reply.
+
+    /// Sends the replies and the snapshot pages that have become due.
+    ///
+    /// @param applied the index of the last entry that the committed rows include
+    /// @param committedMillis the group's time as of that entry
+    /// @param results the logged replies as of that entry
+    void answer(long applied, long committedMillis, ResultMemory results, GroupStep step) {
+        locks.applied(applied);
+        replies.answer(step);
+        snapshots.sendPages(applied, committedMillis, results, step);
+    }
+
+    /// Ends the term. Tells the callers of all unanswered and blocked commands to resend them, and releases the cuts of
+    /// backups.
+    void resign(GroupStep step) {
+        replies.decline(step);
+        held.clear().forEach(id -> decline(id, step));
+        waitQueues.wakeAll(step);
+        cuts.releaseAll();
+    }
+
+    // Commands that wait for the disk or for a lock.
+
+    /// Starts to load the row that a held command probably needs, so that a pipeline waits for the disk only once.
+    private void readAhead(Submit submit, GroupStep step) {
+        if (submit.operation() instanceof GroupOperation.Command(var command) && command.size() > 1) {
+            try {
+                rows.findInMemory(Key.in(submit.client().database(), command.at(1)));
+            } catch (RowOnDisk missing) {
+                step.load(missing.wanted());
+            }
+        }
+    }
+
+    /// Returns whether any command waits for rows from disk or for a lock.
+    boolean isHolding() {
+        return !held.isEmpty();
+    }
+
+    /// Returns whether a command waits for a page of rows from disk.
+    boolean waitsForPage() {
+        return held.waitsForPage();
+    }
+
+    /// Continues the commands and snapshot transfers whose rows have been loaded. Commands that do not fit into the
+    /// shard's batch wait for the next call.
+    void loaded(GroupStep step) {
+        snapshots.loaded();
+        resumeHeld(step);
+    }
+
+    /// Continues the held commands if a lock may have been released, or if a wait may have timed out.
+    private void resumeUnlocked(GroupStep step) {
+        if ((locks.takeNews() || isResumeDue) && !held.isEmpty()) {
+            resumeHeld(step);
+            isResumeDue = !step.hasRoom();
+        }
+    }
+
+    private void resumeHeld(GroupStep step) {
+        held.resume(step, obstacle -> mustStillWait(obstacle, step), (command, loads) -> attempt(command, loads, step));
+    }
+
+    private boolean mustStillWait(HeldCommands.Obstacle obstacle, GroupStep step) {
+        return switch (obstacle) {
+            case HeldCommands.OnDisk(var wanted) -> step.isLoading(wanted);
+            case HeldCommands.Locked(var holder, var caller, var deadlineNanos) ->
+                locks.holdsLocks(holder) && mayWaitForLock(caller, deadlineNanos, step);
+        };
+    }
+
+    /// Returns whether a command may wait, or keep waiting, for a lock. While it waits, its caller cannot raise its
+    /// floor, and so cannot confirm the replies to later commands. The wait therefore ends early if those replies
+    /// exceed their limit.
+    private boolean mayWaitForLock(Caller caller, long deadlineNanos, GroupStep step) {
+        return !step.now().hasReached(deadlineNanos) && isWithinReplyLimit(caller);
+    }
+
+    private static long lockDeadlineOf(Arrived command) {
+        return command.nanos() + LOCK_WAIT_NANOS;
+    }
+
+    // Background work.
+
+    /// Returns whether [#watchLocks] or [#endBatch] will have work to do after some time, even without new commands.
+    boolean needsTicks() {
+        return waitQueues.needsTicks()
+                || locks.needsTicks()
+                || cuts.needsTicks()
+                || !flushes.isIdle()
+                || (isResumeDue && !held.isEmpty());
+    }
+
+    /// Reports transactions that stay open for too long, and drops expired cuts and flushes. Then continues the
+    /// commands whose locks are free or whose wait has timed out.
+    void watchLocks(GroupStep step) {
+        locks.report(Objects.requireNonNull(raft.leader()), step);
+        cuts.expire(step.now());
+        flushes.expire(step.now());
+        resumeUnlocked(step);
+    }
+
+    /// Returns whether a round of expiry may start. The previous round must be committed first, because the search for
+    /// expired keys reads the committed rows and would find the same keys again.
+    boolean mayExpire(GroupStep step) {
+        return raft.commitIndex() >= expiryIndex && !raft.isHandingOver(step);
+    }
+
+    /// Deletes expired keys, as many as fit into one entry. Skips locked keys.
+    ///
+    /// @param candidates keys that have expired according to the committed rows
+    void expire(List<Key> candidates, GroupStep step) {
+        Workspace workspace = openWorkspace(true, Long.MAX_VALUE, step);
+        for (Key key : candidates) {
+            if (workspace.changes().size() >= EXPIRED_ROWS_MAX || workspace.changedBytes() >= BATCH_BYTES) {
+                break;
+            }
+            if (locks.holderOf(List.of(key)) == null) {
+                // The lookup deletes the key if it has also expired in the newest state.
+                workspace.has(key);
+            }
+        }
+        addChanges(workspace, raft.lastIndex() + 1, 0);
+        endBatch(step);
+        expiryIndex = raft.lastIndex();
+    }
+
+    /// Handles another replica's request for a snapshot page.
+    void supply(NodeId from, AskRows request, GroupStep step) {
+        // The sender may append an entry, but the open batch has reserved the next log index.
+        endBatch(step);
+        snapshots.ask(from, request, step);
+    }
+
+    // The newest state, as commands see it.
+
+    private NewestKeys newestKeysFor(GroupOperation operation, boolean readsDisk, GroupStep step) {
+        NewestKeys state = new NewestKeys(readsDisk, step);
+        if (operation instanceof TransactionStep.Read) {
+            // This step validates the keys that it has read, so it needs them even if no key is locked.
+            state.readKeys = new LinkedHashMap<>();
+        }
+        return state;
+    }
+
+    private Workspace openWorkspace(NewestKeys state, long millis, long bytesMax) {
+        return new Workspace(state, millis, settings.surroundings(), random, bytesMax);
+    }
+
+    private Workspace openWorkspace(boolean readsDisk, long bytesMax, GroupStep step) {
+        return openWorkspace(new NewestKeys(readsDisk, step), groupTime(step), bytesMax);
+    }
+
+    /// Returns a workspace without changes, which replaces that of an aborted command.
+    private Workspace emptyWorkspace(GroupStep step) {
+        return openWorkspace(false, 0, step);
+    }
+
+    /// Returns the time at which an operation runs. If a coordinator has chosen the time, the group's time advances to
+    /// it. Otherwise the next transaction could run at a time before the expiry of a key that this one has deleted.
+    private long timeFor(GroupOperation operation, GroupStep step) {
+        long chosen = operation instanceof TransactionStep part ? part.wallMillis() : TransactionStep.UNTIMED;
+        if (chosen == TransactionStep.UNTIMED) {
+            return groupTime(step);
+        }
+        if (safeguards.has(Safeguard.ADOPT_TRANSACTION_TIME)) {
+            wallMillis = Math.max(wallMillis, chosen);
+        }
+        return chosen;
+    }
+
+    private long groupTime(GroupStep step) {
+        return LogTime.now(wallMillis, step.now().wallMillis(), settings.surroundings());
+    }
+
+    /// Delays the reply of the running command until the entry at `index` is committed.
+    private void dependOn(long index) {
+        readIndex = Math.max(readIndex, index);
+    }
+
+    /// Returns a log index that includes everything that the running command has read or changed, and delays the reply
+    /// until that index is committed. An uncommitted index must not reach the caller, because the next leader could use
+    /// it for other changes.
+    private long indexToAwait(Workspace workspace) {
+        readIndex = workspace.changes().isEmpty() ? Math.max(readIndex, versions.baseIndex()) : raft.lastIndex() + 1;
+        return readIndex;
+    }
+
+    /// Returns the committed row of a key, or null if there is none.
+    ///
+    /// @param readsDisk whether to wait for the disk here, instead of throwing [RowOnDisk]
+    private @Nullable Row committedRowOf(Key key, boolean readsDisk) {
+        try {
+            return rows.findInMemory(key);
+        } catch (RowOnDisk missing) {
+            if (!readsDisk) {
+                throw missing;
+            }
+            return rows.find(key);
+        }
+    }
+
+    /// Returns the index of the entry that wrote a key's newest row, or [KeyVersions#NO_ROW] if the key has no row.
+    private long rowIndexOf(Key key) {
+        UncommittedItem latest = uncommittedItems.get(key);
+        if (latest != null) {
+            return latest.item() == null ? KeyVersions.NO_ROW : latest.index();
+        }
+        Row row = committedRowOf(key, true);
+        return row == null ? KeyVersions.NO_ROW : row.index();
+    }
+
+    /// Freezes the newest state for a backup. The reply of the running command waits until all of it is committed.
+    private FrozenRows freezeNewest() {
+        FrozenRows frozen = rows.freeze();
+        uncommittedItems.forEach((key, latest) -> {
+            frozen.change(key, latest.item());
+            dependOn(latest.index());
+        });
+        return frozen;
+    }
+
+    /// One command's view of the newest state: the committed rows, overlaid with the uncommitted changes. It records
+    /// what the command reads, which decides how long the reply waits and which locks are checked.
     private final class NewestKeys implements StoredKeys, Flushes.Leader {
         private final GroupStep step;
+
+        /// Whether to wait for the disk, instead of throwing [RowOnDisk].
         private boolean readsDisk;
-        /// Short commands never look at the time, so it counts from the first look.
+
+        /// Whether `startNanos` is set. Short commands never read the clock, so the running time counts from the first
+        /// call of [#checkTime].
         private boolean isTimed;
 
-        private long sinceNanos;
-        /// The rows that were read, and whether each existed. Null while no key is locked.
-        private @Nullable Map<Key, Boolean> read;
+        private long startNanos;
+
+        /// The keys that were read, and whether each existed. Null if they are not needed, because no key is locked.
+        private @Nullable Map<Key, Boolean> readKeys;
 
         private boolean isAcrossGroups;
         private boolean hasListed;
@@ -85,37 +838,25 @@ final class LeaderTerm {
         private NewestKeys(boolean readsDisk, GroupStep step) {
             this.readsDisk = readsDisk;
             this.step = step;
-            this.read = locks.isIdle() ? null : new LinkedHashMap<>();
-        }
-
-        @Override
-        public void checkTime() {
-            long nanos = step.runningNanos();
-            sinceNanos = isTimed ? sinceNanos : nanos;
-            isTimed = true;
-            long millis = (nanos - sinceNanos) / NANOS_PER_MILLI;
-            readsDisk |= millis >= REPEATED_MILLIS_MAX;
-            if (millis > settings.runMillisMax()) {
-                throw Aborted.afterMillis(settings.runMillisMax());
-            }
+            this.readKeys = locks.isIdle() ? null : new LinkedHashMap<>();
         }
 
         @Override
         public @Nullable Item find(Key key) {
-            Item item = newestOf(key);
-            if (read != null) {
-                read.put(key, item != null);
+            Item item = newestItemOf(key);
+            if (readKeys != null) {
+                readKeys.put(key, item != null);
             }
             return item;
         }
 
-        private @Nullable Item newestOf(Key key) {
-            Newest changed = newest.get(key);
-            if (changed != null) {
-                seenIndex = Math.max(seenIndex, changed.index());
-                return changed.item();
+        private @Nullable Item newestItemOf(Key key) {
+            UncommittedItem latest = uncommittedItems.get(key);
+            if (latest != null) {
+                dependOn(latest.index());
+                return latest.item();
             }
-            Row row = rowOf(key, readsDisk);
+            Row row = committedRowOf(key, readsDisk);
             return row == null ? null : row.item();
         }
 
@@ -126,19 +867,43 @@ final class LeaderTerm {
             }
             hasListed = true;
             NavigableMap<Key, @Nullable Item> page = new TreeMap<>();
-            // Read at once: the command would begin anew after each page that it has waited for.
-            for (KeyedRow one : rows.after(new WantedRows(key, limit, databases))) {
-                page.put(one.key(), one.row().item());
+            // Read from disk directly. Otherwise the command would restart for every page.
+            for (KeyedRow stored : rows.after(new WantedRows(key, limit, databases))) {
+                page.put(stored.key(), stored.row().item());
             }
             Key last = page.isEmpty() ? null : page.lastKey();
-            for (Key changed : newest.keySet()) {
+            for (Key changed : uncommittedItems.keySet()) {
                 if (changed.isIn(databases)
                         && changed.compareTo(key) > 0
                         && (last == null || changed.compareTo(last) <= 0)) {
-                    page.put(changed, newestOf(changed));
+                    page.put(changed, newestItemOf(changed));
                 }
             }
             return page;
+        }
+
+        @Override
+        public boolean mayHavePages(Key key) {
+            UncommittedItem latest = uncommittedItems.get(key);
+            if (latest == null) {
+                return rows.mayHavePages(key);
+            }
+            Item item = latest.item();
+            return item != null && item.content().hasPages();
+        }
+
+        @Override
+        public void checkTime() {
+            long nanos = step.runningNanos();
+            if (!isTimed) {
+                isTimed = true;
+                startNanos = nanos;
+            }
+            long millis = (nanos - startNanos) / NANOS_PER_MILLI;
+            readsDisk |= millis >= RESTARTABLE_MILLIS_MAX;
+            if (millis > settings.runMillisMax()) {
+                throw Aborted.afterMillis(settings.runMillisMax());
+            }
         }
 
         @Override
@@ -156,628 +921,69 @@ final class LeaderTerm {
 
         @Override
         public long lastIndex() {
-            seenIndex = raft.lastIndex();
-            return seenIndex;
+            readIndex = raft.lastIndex();
+            return readIndex;
         }
 
         @Override
         public boolean isSuperseded(Key key) {
-            Newest changed = newest.get(key);
-            seenIndex = Math.max(seenIndex, changed == null ? 0 : changed.index());
-            return changed != null;
+            UncommittedItem latest = uncommittedItems.get(key);
+            dependOn(latest == null ? 0 : latest.index());
+            return latest != null;
+        }
+    }
+
+    /// The leader as the [Participant] sees it during one step of a transaction across groups.
+    private final class ParticipantContext implements Participant.Leader {
+        private final NewestKeys stepState;
+        private final Workspace stepWorkspace;
+        private final Client client;
+
+        private ParticipantContext(NewestKeys stepState, Workspace stepWorkspace, Client client) {
+            this.stepState = stepState;
+            this.stepWorkspace = stepWorkspace;
+            this.client = client;
         }
 
         @Override
-        public boolean mayHavePages(Key key) {
-            Newest changed = newest.get(key);
-            Item item = changed == null ? null : changed.item();
-            return changed == null
-                    ? rows.mayHavePages(key)
-                    : item != null && item.content().hasPages();
+        public Participant.Trial open(long millis) {
+            NewestKeys state = new NewestKeys(stepState.readsDisk, stepState.step);
+            Map<Key, Boolean> readKeys = new LinkedHashMap<>();
+            state.readKeys = readKeys;
+            state.isAcrossGroups = true;
+            // The entry of a vote holds the changes, the locked keys and the reply, so each may use a third of it.
+            long bytesMax = Math.min(StagedChanges.BYTES_MAX, settings.changeBytesMax() / 3);
+            return new Participant.Trial(openWorkspace(state, millis, bytesMax), readKeys);
         }
-    }
 
-    /// What a key holds according to entries that may not be committed yet; without an item if they delete it.
-    private record Newest(@Nullable Item item, long index) {}
-
-    private final RaftReplica raft;
-    private final Engine engine;
-    private final Rows rows;
-    private final GroupSettings settings;
-    private final Safeguards safeguards;
-    private final SeenCommands seen;
-    private final long term;
-    private final SnapshotSender supply;
-    private final RandomGenerator random;
-    private final WaitingLines lines;
-    private long wallMillis;
-
-    private final Map<Key, Newest> newest = new LinkedHashMap<>();
-    private final LookupTable<Long, Change> uncommitted = new LookupTable<>();
-    private final ResultMemory newestResults;
-    private final KeyVersions versions;
-    private final PendingReplies replies;
-    private final LockTable locks;
-    private final Participant participant;
-    private final Cuts cuts;
-    private final Flushes flushes;
-    private final Writers writers = new Writers();
-
-    // The open batch.
-    private Map<Key, @Nullable Item> changes = new LinkedHashMap<>();
-    private List<Result> answers = new ArrayList<>();
-    private List<Notice> notices = new ArrayList<>();
-    private long batchBytes;
-
-    /// The place in the log on which its answers count.
-    private long batchIndex;
-    /// The last entry that the command at work has seen.
-    private long seenIndex;
-
-    /// The end of the log after the last round of expiry.
-    private long expiryIndex;
-
-    private final HeldCommands held = new HeldCommands();
-    /// Whether commands that may have waited for a lock were left for the next batch.
-    private boolean isResumeDue;
-
-    /// @param rows the committed rows
-    /// @param state what belongs to them
-    /// @param seen the commands that this process has received
-    LeaderTerm(
-            RaftReplica raft,
-            Engine engine,
-            Rows rows,
-            Checkpoint state,
-            GroupSettings settings,
-            SeenCommands seen,
-            RandomGenerator random,
-            Now now) {
-        this.random = random;
-        this.lines = new WaitingLines(engine);
-        this.raft = raft;
-        this.engine = engine;
-        this.rows = rows;
-        this.settings = settings;
-        this.safeguards = settings.safeguards();
-        this.seen = seen;
-        this.term = raft.term();
-        this.supply = new SnapshotSender(raft, rows, safeguards);
-        this.wallMillis = state.wallMillis();
-        this.newestResults = state.results();
-        this.versions = new KeyVersions(raft, this::rowIndexOf, safeguards);
-        this.replies = new PendingReplies(raft, settings);
-        this.locks = new LockTable(safeguards, now);
-        this.participant = new Participant(locks, safeguards);
-        this.flushes = new Flushes(raft, rows, locks);
-        this.cuts = new Cuts(locks, this::freezeNewest, safeguards);
-        if (settings.surroundings().mayShareTransactions()) {
-            locks.load(rows);
+        @Override
+        public long committedIndex() {
+            return indexToAwait(stepWorkspace);
         }
-        layLogOverRows(state.index());
-        locks.beginTerm();
-    }
 
-    long term() {
-        return term;
-    }
-
-    /// The commands of a node's clients.
-    void submit(Submit submit, GroupStep step) {
-        Arrived command = new Arrived(submit, step.arrivedNanos(), locks.sequence());
-        if (held.addIfBehind(command)) {
-            readAhead(submit, step);
-            return;
+        @Override
+        public long lastIndex() {
+            return raft.lastIndex();
         }
-        HeldCommands.Obstacle obstacle = attempt(command, 0, step);
-        if (obstacle != null) {
-            held.add(command, obstacle);
+
+        @Override
+        public boolean isUnchangedSince(long index, Key key) {
+            return versions.isUnchangedSince(index, key) && !stepState.isFlushed(key);
         }
-        // Commands that have waited for a lock come before those that arrive next.
-        resumeUnlocked(step);
-    }
 
-    private void resumeUnlocked(GroupStep step) {
-        if ((locks.takeNews() || isResumeDue) && !held.isEmpty()) {
-            resume(step);
-            isResumeDue = !step.hasRoom();
+        @Override
+        public @Nullable Set<Key> readKeys() {
+            return stepState.hasListed || stepState.readKeys == null ? null : stepState.readKeys.keySet();
         }
-    }
 
-    private void resume(GroupStep step) {
-        held.resume(
-                step,
-                obstacle -> switch (obstacle) {
-                    case HeldCommands.OnDisk(var wanted) -> step.isLoading(wanted);
-                    case HeldCommands.Locked(var holder, var caller, var until) ->
-                        locks.holdsLocks(holder)
-                                && hasRoomFor(caller)
-                                && !step.now().hasReached(until);
-                },
-                (command, loads) -> attempt(command, loads, step));
-    }
-
-    /// Continues commands whose locks are free or whose time is over, and reports transactions that do not end.
-    void watchLocks(GroupStep step) {
-        locks.report(Objects.requireNonNull(raft.leader()), step);
-        cuts.expire(step.now());
-        flushes.expire(step.now());
-        resumeUnlocked(step);
-    }
-
-    /// Begins to load the row that a held command probably needs, so that a pipeline waits for the disk only once.
-    private void readAhead(Submit submit, GroupStep step) {
-        if (submit.operation() instanceof GroupOperation.Command(var command) && command.size() > 1) {
-            try {
-                rows.findInMemory(Key.in(submit.client().database(), command.at(1)));
-            } catch (RowOnDisk missing) {
-                step.load(missing.wanted());
-            }
+        @Override
+        public boolean isFlushing() {
+            return flushes.holdsTransactions();
         }
-    }
 
-    /// Runs a command, or returns what it waits for. Rows that it needs are being loaded then.
-    private HeldCommands.@Nullable Obstacle attempt(Arrived command, int loads, GroupStep step) {
-        GroupOperation operation = command.submit().operation();
-        boolean notesIndex = operation instanceof GroupOperation.Watch
-                || operation instanceof TransactionStep.Observe
-                || operation instanceof FlushStep;
-        if (notesIndex) {
-            // Changes before and after this command must have different log indexes.
-            endBatch(step);
-        }
-        try {
-            run(command, loads >= LOADS_MAX, step);
-        } catch (RowOnDisk missing) {
-            step.load(missing.wanted());
-            return new HeldCommands.OnDisk(missing.wanted());
-        } catch (KeyLocked locked) {
-            return new HeldCommands.Locked(
-                    locked.holder(), command.submit().name().caller(), command.nanos() + LOCK_WAIT_NANOS);
-        }
-        if (notesIndex) {
-            endBatch(step);
-        }
-        return null;
-    }
-
-    /// Whether commands wait for rows from disk.
-    boolean isHolding() {
-        return !held.isEmpty();
-    }
-
-    /// Whether a command waits for a page of rows.
-    boolean waitsForPage() {
-        return held.waitsForPage();
-    }
-
-    /// Rows are there that commands have waited for. Commands for which the step has no room wait for the next
-    /// call.
-    void loaded(GroupStep step) {
-        supply.loaded();
-        resume(step);
-    }
-
-    private void run(Arrived command, boolean readsDisk, GroupStep step) {
-        Submit submit = command.submit();
-        Name name = submit.name();
-        long began = step.runningNanos();
-        ResultMemory.Known known = newestResults.find(name.caller(), name.number());
-        if (known != null) {
-            replies.addLogged(new Pending(command, known.reply(), began, step), known.index());
-            return;
-        }
-        if (newestResults.mayHaveForgotten(name.caller(), name.number())) {
-            long start = newestResults.startOf(name.caller().node());
-            if (start > name.caller().start()) {
-                step.send(name.caller().node(), new GroupMessage.Outdated(name, false, start));
-            }
-            return;
-        }
-        if (raft.isHandingOver(step)
-                || !isInTurn(submit)
-                || !hasRoomForAnswer(submit)
-                || (submit.operation() instanceof TransactionStep.Observe && flushes.holdsTransactions())
-                || cuts.holdsBack(submit.operation(), step.now())) {
-            step.send(name.caller().node(), new Declined(name, false, raft.leader()));
-            return;
-        }
-        if (submit.operation() instanceof GroupOperation.Walk && !raft.isReady()) {
-            // The rows may lack what an earlier leader has acknowledged.
-            step.send(name.caller().node(), new Declined(name, false, raft.leader()));
-            return;
-        }
-        seenIndex = 0;
-        NewestKeys stored = new NewestKeys(readsDisk, step);
-        if (submit.operation() instanceof TransactionStep.Read) {
-            stored.read = new LinkedHashMap<>();
-        }
-        Workspace keys = open(stored, timeFor(submit.operation(), step), settings.changeBytesMax());
-        // Later commands of the connection may have run since an earlier attempt, so its reply stands.
-        Reply earlier = safeguards.has(Safeguard.RUN_ONCE_PER_TERM) ? seen.unloggedReply(name, term) : null;
-        Reply reply;
-        try {
-            reply = earlier != null ? earlier : answer(command, stored, keys);
-            checkLocks(command, stored, keys);
-            keys.requireRoom(Replies.weightOf(reply));
-        } catch (KeyLocked locked) {
-            if (!step.now().hasReached(command.nanos() + LOCK_WAIT_NANOS) && hasRoomFor(name.caller())) {
-                throw locked;
-            }
-            keys = open(false, 0, step);
-            reply = locked.reply();
-        } catch (CommandDefect defect) {
-            keys = open(false, 0, step);
-            reply = defect.reply();
-        } catch (Aborted aborted) {
-            keys = open(false, 0, step);
-            reply = aborted.reply();
-        }
-        if (submit.waiter() != null && earlier == null) {
-            Blocked blocked = keys.takeBlocked();
-            lines.attempted(name.caller().node(), submit.waiter(), blocked, submit.client(), step.now());
-            reply = blocked == null ? reply : BlockedCalls.replyTo(blocked);
-        }
-        if (keys.changedBytes() == 0 && !submit.mayHaveRun() && earlier == null) {
-            keys.lookups().report();
-            seen.ran(name, term, reply, false);
-            replies.addRead(new Pending(command, reply, began, step), seenIndex);
-        } else if (seen.unloggedBytes(name.caller(), submit.after(), term) > EARLIER_ANSWERS_BYTES) {
-            // Earlier answers would go to the log with it. They are given in a moment, and then need not.
-            step.send(name.caller().node(), new Declined(name, false, raft.leader()));
-        } else {
-            replies.addLogged(new Pending(command, reply, began, step), raft.lastIndex() + 1);
-            log(submit, reply, keys);
-            long bytes = keys.changedBytes() + Replies.weightOf(reply);
-            step.grew(bytes);
-            batchBytes += bytes;
-            if (batchBytes > BATCH_BYTES) {
-                endBatch(step);
-            }
-        }
-    }
-
-    /// A command runs before it is checked, since only then are its keys known.
-    ///
-    /// @throws KeyLocked if it has to wait
-    private void checkLocks(Arrived command, NewestKeys stored, Workspace keys) {
-        GroupOperation operation = command.submit().operation();
-        if (operation instanceof TransactionStep && !(operation instanceof TransactionStep.Unlocked)) {
-            seenIndex = Math.max(seenIndex, locks.lastIndex());
-        } else if (stored.read != null) {
-            locks.check(stored.read.keySet(), keys.changes().keySet());
-            if (stored.hasListed || operation instanceof GroupOperation.Walk) {
-                locks.checkListing(command.sequence());
-            }
-        }
-    }
-
-    /// Whether the command before it on its connection has run.
-    private boolean isInTurn(Submit submit) {
-        Caller caller = submit.name().caller();
-        long after = submit.after();
-        return after == 0
-                || !safeguards.has(Safeguard.KEEP_ORDER_OF_CONNECTION)
-                || seen.hasRun(caller, after, term)
-                || newestResults.find(caller, after) != null
-                || newestResults.mayHaveForgotten(caller, after);
-    }
-
-    /// There is always room for the command on which the floor of its caller depends.
-    private boolean hasRoomForAnswer(Submit submit) {
-        return submit.name().number() == submit.floor()
-                || hasRoomFor(submit.name().caller())
-                || submit.operation() instanceof FlushStep
-                || (submit.operation() instanceof TransactionStep step && step.hasShortReply());
-    }
-
-    /// A command that waits for a lock keeps the floor of its caller down. So it stops waiting when this is false.
-    private boolean hasRoomFor(Caller caller) {
-        return seen.unconfirmedBytes(caller) <= UNCONFIRMED_BYTES;
-    }
-
-    /// @param readsDisk whether to wait for the disk here, instead of throwing [RowOnDisk]
-    private @Nullable Row rowOf(Key key, boolean readsDisk) {
-        try {
-            return rows.findInMemory(key);
-        } catch (RowOnDisk missing) {
-            if (!readsDisk) {
-                throw missing;
-            }
-            return rows.find(key);
-        }
-    }
-
-    private Workspace open(boolean readsDisk, long bytesMax, GroupStep step) {
-        return open(new NewestKeys(readsDisk, step), now(step), bytesMax);
-    }
-
-    private Workspace open(NewestKeys stored, long millis, long bytesMax) {
-        return new Workspace(stored, millis, settings.surroundings(), random, bytesMax);
-    }
-
-    private Reply answer(Arrived arrived, NewestKeys stored, Workspace keys) {
-        Submit submit = arrived.submit();
-        Blocked behind = submit.waiter() == null
-                ? null
-                : lines.behindOthers(submit.name().caller().node(), submit.waiter());
-        if (behind != null) {
-            keys.block(behind);
-            return Replies.NO_LISTING;
-        }
-        Client client = submit.client();
-        return switch (submit.operation()) {
-            case GroupOperation.Command(var command) -> engine.runKnown(command, keys, client);
-            case GroupOperation.Transaction transaction -> execute(transaction, keys, client);
-            case GroupOperation.Watch(var command) ->
-                versions.watch(command, client.database(), keys, () -> committedIndex(keys));
-            case FlushStep step -> flushes.answer(step, keys, stored, stored.step.now());
-            case TransactionStep step -> participant.answer(step, keys, leaderFor(stored, keys, client));
-            case CrossGroup _ -> throw new InvariantViolation("only a coordinator takes commands for several groups");
-            case GroupOperation.Walk walk -> {
-                awaitReservedKeys(keys);
-                yield KeyPages.answer(walk, rows, keys);
-            }
-            case GroupOperation.Cut(var command) -> {
-                seenIndex = Math.max(seenIndex, locks.lastIndex());
-                yield cuts.answer(command, arrived.sequence(), keys, stored.step.now());
-            }
-        };
-    }
-
-    /// The reply to the command at work then waits until all of this is committed.
-    private FrozenRows freezeNewest() {
-        FrozenRows frozen = rows.freeze();
-        newest.forEach((key, changed) -> {
-            frozen.change(key, changed.item());
-            seenIndex = Math.max(seenIndex, changed.index());
-        });
-        return frozen;
-    }
-
-    private Participant.Leader leaderFor(NewestKeys logged, Workspace loggedKeys, Client client) {
-        return new Participant.Leader() {
-            @Override
-            public Participant.Trial open(long millis) {
-                NewestKeys stored = new NewestKeys(logged.readsDisk, logged.step);
-                Map<Key, Boolean> read = new LinkedHashMap<>();
-                stored.read = read;
-                stored.isAcrossGroups = true;
-                // The entry of a vote has the changes, the keys and the reply.
-                long bytesMax = Math.min(StagedChanges.BYTES_MAX, settings.changeBytesMax() / 3);
-                return new Participant.Trial(LeaderTerm.this.open(stored, millis, bytesMax), read);
-            }
-
-            @Override
-            public long committedIndex() {
-                return LeaderTerm.this.committedIndex(loggedKeys);
-            }
-
-            @Override
-            public long lastIndex() {
-                return raft.lastIndex();
-            }
-
-            @Override
-            public boolean isUnchangedSince(long index, Key key) {
-                return versions.isUnchangedSince(index, key) && !logged.isFlushed(key);
-            }
-
-            @Override
-            public @Nullable Set<Key> readKeys() {
-                return logged.hasListed || logged.read == null ? null : logged.read.keySet();
-            }
-
-            @Override
-            public boolean isFlushing() {
-                return flushes.holdsTransactions();
-            }
-
-            @Override
-            public Reply execute(GroupOperation.Transaction commands, Workspace keys) {
-                return LeaderTerm.this.execute(commands, keys, client);
-            }
-        };
-    }
-
-    private Reply execute(GroupOperation.Transaction transaction, Workspace keys, Client first) {
-        for (Watched watched : transaction.watched()) {
-            if (versions.hasChanged(watched, keys)) {
-                return Replies.NO_LISTING;
-            }
-        }
-        return engine.runAll(transaction.commands(), keys, first);
-    }
-
-    /// Pages show committed rows. The search before a change of protocol must not overlook a write that commits
-    /// later.
-    private void awaitReservedKeys(Workspace keys) {
-        if (safeguards.has(Safeguard.SEARCH_AFTER_WRITES)
-                && newest.keySet().stream().anyMatch(keys.surroundings()::isReserved)) {
-            throw new Aborted("TRYAGAIN", "writes to a namespace that is being changed are not committed yet");
-        }
-    }
-
-    /// A log index that includes all that the running command has seen or changed. The reply waits until it is
-    /// committed, because the next leader could use an uncommitted index for other changes.
-    private long committedIndex(Workspace keys) {
-        seenIndex = keys.changes().isEmpty() ? Math.max(seenIndex, versions.baseIndex()) : raft.lastIndex() + 1;
-        return seenIndex;
-    }
-
-    private long rowIndexOf(Key key) {
-        Newest changed = newest.get(key);
-        if (changed != null) {
-            return changed.item() == null ? KeyVersions.NO_ROW : changed.index();
-        }
-        Row row = rowOf(key, true);
-        return row == null ? KeyVersions.NO_ROW : row.index();
-    }
-
-    /// The time at which an operation runs. If a coordinator has chosen it, the group's time advances to it, so that
-    /// the next transaction does not run before the expiry of a key that this one has deleted.
-    private long timeFor(GroupOperation operation, GroupStep step) {
-        long chosen = operation instanceof TransactionStep part ? part.wallMillis() : TransactionStep.UNTIMED;
-        if (chosen == TransactionStep.UNTIMED) {
-            return now(step);
-        } else if (safeguards.has(Safeguard.ADOPT_TRANSACTION_TIME)) {
-            wallMillis = Math.max(wallMillis, chosen);
-        }
-        return chosen;
-    }
-
-    private long now(GroupStep step) {
-        return LogTime.now(wallMillis, step.now().wallMillis(), settings.surroundings());
-    }
-
-    /// Whether the keys that were deleted last because they had expired are gone from the committed rows.
-    boolean mayExpire(GroupStep step) {
-        return raft.commitIndex() >= expiryIndex && !raft.isHandingOver(step);
-    }
-
-    /// Deletes keys that have expired.
-    void expire(List<Key> ended, GroupStep step) {
-        Workspace keys = open(true, Long.MAX_VALUE, step);
-        for (int i = 0;
-                i < ended.size() && keys.changes().size() < EXPIRED_ROWS_MAX && keys.changedBytes() < BATCH_BYTES;
-                i++) {
-            if (locks.holderOf(List.of(ended.get(i))) == null) {
-                keys.has(ended.get(i));
-            }
-        }
-        change(keys, raft.lastIndex() + 1, 0);
-        endBatch(step);
-        expiryIndex = raft.lastIndex();
-    }
-
-    private void change(Workspace keys, long index, long writer) {
-        batchIndex = changes.isEmpty() && answers.isEmpty() ? index : batchIndex;
-        keys.changes().forEach((key, item) -> {
-            int before = changes.size();
-            changes.put(key, item);
-            writers.note(key, writer, changes.size() > before);
-            newest.put(key, new Newest(item, index));
-            lines.note(key);
-            locks.note(key, item, index);
-            if (item == null && !HiddenKeys.isHidden(key)) {
-                versions.noteDeleted(key, index);
-            }
-        });
-        notices.addAll(keys.notices());
-        keys.lookups().report();
-    }
-
-    private void log(Submit submit, Reply reply, Workspace keys) {
-        Name name = submit.name();
-        long index = raft.lastIndex() + 1;
-        // The client does not know of keys that have expired during its command.
-        change(keys, index, keys.lookups().hasExpired() ? 0 : submit.client().writer());
-        seen.ran(name, term, reply, true);
-        if (safeguards.has(Safeguard.LOG_EARLIER_ANSWERS)) {
-            seen.takeUnlogged(name.caller(), submit.floor(), submit.after(), term)
-                    .forEach(earlier -> log(earlier, index));
-        }
-        if (safeguards.has(Safeguard.REMEMBER_RESULTS)) {
-            log(new Result(name.caller(), name.number(), submit.floor(), reply), index);
-        }
-    }
-
-    private void log(Result result, long index) {
-        answers.add(result);
-        newestResults.add(result, index);
-    }
-
-    /// Appends and sends what the commands since the last call have changed.
-    void endBatch(GroupStep step) {
-        if (!changes.isEmpty() || !answers.isEmpty()) {
-            wallMillis = now(step);
-            Change change = new Change(wallMillis, changes, answers, notices);
-            notices = new ArrayList<>();
-            long index = raft.append(change.encoded(), step);
-            Invariant.check(index == batchIndex, "nothing is appended while a batch is open");
-            uncommitted.put(index, change);
-            writers.endBatch(index);
-            changes = new LinkedHashMap<>();
-            answers = new ArrayList<>();
-            batchBytes = 0;
-        }
-        replies.endBatch(step);
-        lines.wake(_ -> open(true, settings.changeBytesMax(), step), step.now(), step::send);
-        raft.flush(step);
-    }
-
-    /// Whether [#endBatch] has something to do when time has passed.
-    boolean needsTicks() {
-        return lines.needsTicks()
-                || locks.needsTicks()
-                || cuts.needsTicks()
-                || !flushes.isIdle()
-                || (isResumeDue && !held.isEmpty());
-    }
-
-    /// Another replica asks for rows.
-    void supply(NodeId from, AskRows ask, GroupStep step) {
-        // The open batch counts on the next place in the log.
-        endBatch(step);
-        supply.ask(from, ask, step);
-    }
-
-    /// An entry was committed that changes a key, see [#takeCommitted].
-    void committed(Key key, long index) {
-        Newest changed = newest.get(key);
-        if (changed != null && changed.index() == index) {
-            newest.remove(key);
-        }
-        supply.note(key);
-    }
-
-    /// What an entry changes that is committed now. Subscribers are told.
-    Change takeCommitted(LogEntry entry, GroupStep step) {
-        Change known = uncommitted.remove(entry.index());
-        Change change = known != null ? known : Change.of(entry.payload());
-        if (!change.notices().isEmpty()
-                && (entry.term() == term || Math.abs(now(step) - change.wallMillis()) < NOTICE_MILLIS)) {
-            step.announce(new GroupMessage.Announced(entry.index(), entry.term(), change.notices()));
-        }
-        return change;
-    }
-
-    /// See [Writers#take].
-    Map<Key, Long> takeWriters(long index) {
-        return writers.take(index);
-    }
-
-    /// Gives the answers, and the rows for other replicas, whose time has come.
-    ///
-    /// @param applied the last entry that the committed rows include
-    /// @param committedMillis its time
-    /// @param results as of this entry
-    void answer(long applied, long committedMillis, ResultMemory results, GroupStep step) {
-        locks.applied(applied);
-        replies.answer(step);
-        supply.sendPages(applied, committedMillis, results, step);
-    }
-
-    /// It leads no more. Whoever waits is told, and sends its commands again.
-    void resign(GroupStep step) {
-        replies.decline(step);
-        held.clear().forEach(name -> step.send(name.caller().node(), new Declined(name, false, raft.leader())));
-        lines.wakeAll(step);
-        cuts.releaseAll();
-    }
-
-    /// A new leader works on all that its log has, committed or not.
-    private void layLogOverRows(long applied) {
-        for (long index = applied + 1; index <= raft.lastIndex(); index++) {
-            long at = index;
-            Change change = Change.of(raft.entry(index).payload());
-            uncommitted.put(index, change);
-            change.items().forEach((key, item) -> {
-                newest.put(key, new Newest(item, at));
-                locks.note(key, item, at);
-            });
-            change.results().forEach(result -> newestResults.add(result, at));
-            wallMillis = change.timeAfter(wallMillis);
+        @Override
+        public Reply execute(GroupOperation.Transaction commands, Workspace workspace) {
+            return executeTransaction(commands, workspace, client);
         }
     }
 }
