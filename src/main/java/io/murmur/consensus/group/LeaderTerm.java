@@ -40,9 +40,121 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Executes the commands of a Raft group during one term of its leader. Not thread-safe.
+/// Executes the commands of a Raft group during one term of its leader. Used only on the shard's thread.
 ///
-/// It owns the uncommitted changes, and the replies that wait for their commit.
+/// [GroupReplica] creates an instance when it wins an election, and drops it when the term ends. Nothing in this class
+/// is persistent: a new leader builds the state that it needs from the committed rows and from its log.
+///
+/// ## The log holds effects, not commands
+///
+/// In textbook Raft, the log holds commands, and every replica executes them after they are committed. Here only the
+/// leader executes a command, and it does so *before* replication. The log entry holds the changed rows and the reply
+/// ([Change]), and followers only store those. Commands therefore need not be deterministic. They may read the clock,
+/// draw random numbers or run a script.
+///
+/// The price is that the leader works on state that may never be committed. Most rules below follow from this, and
+/// the main one is: **a reply is sent only when everything that its command read or wrote is committed.**
+///
+/// ## What this class owns
+///
+/// | state | fields |
+/// |---|---|
+/// | the changes that are not committed yet | `uncommittedItems`, `uncommittedEntries`, `loggedReplies` |
+/// | the open batch, which becomes the next log entry | `batchChanges`, `batchResults`, `batchNotices` |
+/// | replies that may not be sent yet | [PendingReplies] |
+/// | commands that wait for the disk or for a lock | [HeldCommands] |
+/// | clients of blocking commands such as `BLPOP` | [WaitingLines] |
+/// | `WATCH` and transactions across groups | [KeyVersions], [LockTable], [Participant] |
+/// | running flushes, backups and snapshot transfers | [Flushes], [Cuts], [SnapshotSender] |
+///
+/// Commands run on the *newest state*: the committed rows, overlaid with the uncommitted changes ([NewestKeys]). A
+/// command thus sees the writes before it without waiting for their commit. A new leader overlays the entries that it
+/// inherited in the same way, so it can execute commands immediately.
+///
+/// ## The life of a command
+///
+/// 1. **Arrive** ([#submit]). A *caller*, the [GroupCaller] of the client's node, has sent the command.
+/// 2. **Admit** ([#run]). The leader checks that the command is not in the log already, and that it may run now. If it
+///    may not, the leader *declines* it, and the caller resends it later.
+/// 3. **Execute** ([#execute]). The [Engine] runs the command in a [Workspace], which collects the changes and leaves
+///    the leader's state untouched. The leader can therefore abandon a command halfway, by dropping its workspace.
+/// 4. **Record** ([#recordOutcome]). The changes and the reply of a write join the open batch, and the next command
+///    sees the changes. For a read, only the reply is queued.
+/// 5. **Replicate** ([#endBatch]). The batch is appended to the log as one entry, and sent to the followers.
+/// 6. **Commit** ([#takeCommitted], [#committed]). When a majority has the entry on disk, [GroupReplica] applies it to
+///    the committed rows, and its changes leave the overlay.
+/// 7. **Reply** ([#answer]). The leader sends the replies that have become due.
+///
+/// If the term ends earlier, [#resign] declines all unanswered commands, and their callers turn to the next leader.
+///
+/// ## Batching
+///
+/// The commands that reach the shard together share one log entry, and so one sync and one message to each follower.
+/// No timer is involved: batches grow with the load. A batch also ends when it exceeds [#BATCH_BYTES], and around a
+/// command such as `WATCH` that uses a log index to separate earlier changes from later ones.
+///
+/// The open batch has reserved the next log index, and its changes and replies already carry that index. So the batch
+/// must end before anything else is appended to the log.
+///
+/// ## Reads
+///
+/// A command that changes nothing is normally not logged. Its reply waits for two conditions:
+///
+/// - The uncommitted entries that it read from are committed. Otherwise the client could see a write that is lost
+///   with this leader. `readIndex` tracks the last such entry, so a read waits for a sync only if its own keys are
+///   being written.
+/// - A majority confirms, after the command has run, that this replica is still the leader. Otherwise a deposed leader
+///   could miss the writes of its successor. One round of confirmation serves all reads of a batch. There are no
+///   leases, so safety does not depend on clocks.
+///
+/// A command that finds an expired key deletes it, and so becomes a write. The key then stays deleted even if the
+/// group's time goes back ([LogTime]).
+///
+/// ## Retries
+///
+/// A caller numbers its commands, and resends a command until it gets a reply, possibly to several leaders. Each
+/// command must still take effect at most once, and in the order of its connection. These rules ensure that:
+///
+/// - **The reply of a write is logged with its changes** ([ResultMemory]). Any leader that has the changes also has
+///   the reply, and returns it for a retry instead of executing the command again.
+/// - **Each command carries its caller's *floor*,** the lowest number for which the caller still awaits a reply.
+///   Replicas drop the replies below the floor, which bounds their memory. A leader must therefore drop a delayed
+///   command below the floor, because it can no longer tell whether that command has run.
+/// - **Each command names its predecessor on the connection,** and is declined until the predecessor has run. Messages
+///   can be lost or overtake each other.
+/// - **A command runs at most once in a term,** even if it is not logged ([SeenCommands]). Later commands of its
+///   connection may have run since, so a retry gets the first reply.
+/// - **A write is logged with the unlogged replies of its predecessors.** Suppose that a client pipelines `GET k` and
+///   `SET k`, and the leader fails after committing the `SET`. Without this rule, the next leader would execute the
+///   resent `GET` again, and return the value of the later `SET`.
+/// - **A command is logged even if it only reads, if the caller reports an unanswered attempt**
+///   ([Submit#mayHaveRun]). That attempt may still be in flight. Logging makes the reply and the floor final, so the
+///   attempt cannot take effect afterwards.
+///
+/// ## Waiting without blocking
+///
+/// All groups of a node share one thread, so a command does not wait in place. If it needs a row from a slow disk, it
+/// throws [RowOnDisk]. If it needs a locked key, it throws [KeyLocked]. [#attempt] catches both, and the command is
+/// *held* and later executed again from the start. Only the later commands of its own connection wait with it. To
+/// limit the repeated work, a command that has waited often or run for long reads from disk directly.
+///
+/// A blocking command such as `BLPOP` is not held. It gets the reply that there is no data yet, and its caller retries
+/// when the leader reports that a key has changed ([BlockedCalls]).
+///
+/// ## Locks and transactions
+///
+/// A transaction or script within one group needs no locks. It runs in one workspace, and its changes go into one
+/// entry.
+///
+/// A transaction across groups locks its keys from its prepare step until its decision. Each [TransactionStep] is an
+/// ordinary command, and the locks and prepared changes are hidden rows. They therefore follow the rules above, and
+/// survive a change of leader.
+///
+/// Other commands are checked against the locks *after* they have run ([#checkLocks]), because only then are their keys
+/// known. A command waits if it changes a locked key, or if it reads a key with a prepared change, which the
+/// transaction's client may already know to be committed. After [#LOCK_WAIT_NANOS] it fails with `TRYAGAIN`.
+///
+/// See also `src/docs/design-consensus.md` and `src/docs/design-transactions.md`.
 final class LeaderTerm {
 
     /// The size above which a batch ends, so that its log entry fits into one message.
