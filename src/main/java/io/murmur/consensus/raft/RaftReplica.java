@@ -510,38 +510,48 @@ public final class RaftReplica {
     /// and a learner looks for a leader.
     public void tick(RaftStep step) {
         switch (role) {
-            case Role.Follower following -> {
-                boolean hasAsked = following.askedNanos != Role.Follower.NEVER
-                        && step.now().nanos() - following.askedNanos < settings.patienceNanos();
-                if (!state.isMember() && following.leader == null && !hasAsked) {
-                    following.askedNanos = step.now().nanos();
-                    if (mayLead()) {
-                        becomeCandidate(true, step);
-                    } else {
-                        askForVotes(true, step);
-                    }
-                }
-            }
-            case Role.Candidate campaign -> {
-                if (step.now().hasReached(campaign.untilNanos)) {
-                    becomeFollower(null, step);
-                    if (!campaign.isPreVote) {
-                        // This candidate's term has deposed the leader. An idle group would now stay without one.
-                        urgeElection(step);
-                    }
-                }
-            }
             case Leader leading -> {
-                for (Leader.Progress follower : leading.followers) {
-                    if (follower.isAwake(step)
-                            && leading.isBehind(follower, entries.lastIndex(), commitIndex)
-                            && step.now().hasReached(follower.resendNanos)) {
-                        follower.next = Math.min(follower.next, follower.matched + 1);
-                        follower.unheard();
-                        send(leading, follower, step);
-                    }
-                }
+                resendUnacknowledged(leading, step);
                 handOver(leading, step);
+            }
+            case Role.Follower following -> searchLeaderAsLearner(following, step);
+            case Role.Candidate campaign -> endElectionIfTimedOut(campaign, step);
+        }
+    }
+
+    private void resendUnacknowledged(Leader leading, RaftStep step) {
+        for (Leader.Progress follower : leading.followers) {
+            if (follower.isAwake(step)
+                    && leading.isBehind(follower, entries.lastIndex(), commitIndex)
+                    && step.now().hasReached(follower.resendNanos)) {
+                follower.next = Math.min(follower.next, follower.matched + 1);
+                follower.unheard();
+                send(leading, follower, step);
+            }
+        }
+    }
+
+    /// Sends a pre-vote once in each election timeout while this replica is a learner that knows no leader. A learner
+    /// needs a leader from which to fetch its snapshot.
+    private void searchLeaderAsLearner(Role.Follower following, RaftStep step) {
+        boolean hasAsked = following.askedNanos != Role.Follower.NEVER
+                && step.now().nanos() - following.askedNanos < settings.patienceNanos();
+        if (!state.isMember() && following.leader == null && !hasAsked) {
+            following.askedNanos = step.now().nanos();
+            if (mayLead()) {
+                becomeCandidate(true, step);
+            } else {
+                askForVotes(true, step);
+            }
+        }
+    }
+
+    private void endElectionIfTimedOut(Role.Candidate campaign, RaftStep step) {
+        if (step.now().hasReached(campaign.untilNanos)) {
+            becomeFollower(null, step);
+            if (!campaign.isPreVote) {
+                // This candidate's term has deposed the leader. An idle group would now stay without one.
+                urgeElection(step);
             }
         }
     }
@@ -574,38 +584,52 @@ public final class RaftReplica {
     public void receive(NodeId from, RaftMessage sent, RaftStep step) {
         long epoch = sent instanceof RaftMessage.InEpoch later ? later.epoch() : 1;
         RaftMessage message = sent instanceof RaftMessage.InEpoch later ? later.message() : sent;
-        boolean isOther = epoch != replicas.epoch() && settings.safeguards().has(Safeguard.REFUSE_OTHER_EPOCH);
-        if (isOther && epoch > replicas.epoch() && early.size() < UNANSWERED_MESSAGES) {
+        boolean isOtherEpoch =
+                epoch != replicas.epoch() && settings.safeguards().has(Safeguard.REFUSE_OTHER_EPOCH);
+        if (!isOtherEpoch && replicas.has(from)) {
+            adoptHigherTerm(message, step);
+            dispatch(from, message, epoch, step);
+        } else if (isOtherEpoch && epoch > replicas.epoch() && early.size() < UNANSWERED_MESSAGES) {
             early.add(new Early(from, sent));
         }
-        if (isOther || !replicas.has(from)) {
-            return;
-        }
+    }
+
+    /// Becomes a follower in the sender's term if that term is higher.
+    private void adoptHigherTerm(RaftMessage message, RaftStep step) {
         if (message.term() > state.term() && !message.keepsTerms()) {
             write(new RaftRecord.Ballot(message.term(), null), step);
             becomeFollower(null, step);
         }
+    }
+
+    private void dispatch(NodeId from, RaftMessage message, long epoch, RaftStep step) {
         switch (message) {
+            case RaftMessage.Append append -> handleAppend(from, append, step);
+            case RaftMessage.Appended answer -> appended(from, answer, step);
             case RaftMessage.AskVote ask -> asked(from, ask, step);
             case RaftMessage.Vote vote -> voted(from, vote, step);
-            case RaftMessage.Append append -> follow(from, append, step);
-            case RaftMessage.Appended appended -> appended(from, appended, step);
             case RaftMessage.Compacted compacted -> compareBase(from, compacted, step);
             case RaftMessage.Acknowledged acknowledged -> compareAcknowledged(acknowledged);
             case RaftMessage.AskCaughtUp _ -> askedIfCaughtUp(from, step);
             case RaftMessage.CaughtUp _ -> caughtUpEpoch = epoch;
+            case RaftMessage.Probe(var term) -> handleProbe(from, term, step);
+            case RaftMessage.TakeOver(var term) -> handleTakeOver(term, step);
             case RaftMessage.InEpoch _ -> {}
-            case RaftMessage.Probe probe -> {
-                if (role instanceof Leader leading && probe.term() == state.term()) {
-                    leading.probes.add(from);
-                    write(new RaftRecord.Ballot(state.term(), self), step);
-                }
-            }
-            case RaftMessage.TakeOver(var term) -> {
-                if (term == state.term() && role instanceof Role.Follower && state.isMember() && mayLead()) {
-                    becomeCandidate(false, step);
-                }
-            }
+        }
+    }
+
+    /// Writes the leader's ballot again, only to cause a sync. [#synced] then replies to the probe.
+    private void handleProbe(NodeId from, long term, RaftStep step) {
+        if (role instanceof Leader leading && term == state.term()) {
+            leading.probes.add(from);
+            write(new RaftRecord.Ballot(state.term(), self), step);
+        }
+    }
+
+    /// Starts an election without a pre-vote, which the other replicas would refuse while they have a leader.
+    private void handleTakeOver(long term, RaftStep step) {
+        if (term == state.term() && role instanceof Role.Follower && state.isMember() && mayLead()) {
+            becomeCandidate(false, step);
         }
     }
 
@@ -700,29 +724,37 @@ public final class RaftReplica {
                 || !settings.safeguards().has(Safeguard.BLANK_REPLICA_GIVES_NO_VOTE);
         boolean mayVote = remembers && hasAll;
         if (ask.isPreVote()) {
-            boolean hasLeader = hasLeader(from, step);
-            boolean isGranted = !hasLeader && mayVote && ask.term() > state.term();
-            tell(
-                    step,
-                    from,
-                    new RaftMessage.Vote(isGranted ? ask.term() : state.term(), isGranted, true, isProvisional()));
-            if (!hasLeader && !hasAll) {
-                standInJointStage(step);
-            }
+            replyToPreVote(from, ask, mayVote, hasAll, step);
         } else if (ask.term() < state.term()) {
             tell(step, from, new RaftMessage.Vote(state.term(), false, false));
         } else if (mayVote && role instanceof Role.Follower following) {
-            if (state.vote() == null) {
-                write(new RaftRecord.Ballot(state.term(), from), step);
-            }
-            if (from.equals(state.vote())) {
-                following.candidate = from;
-                answerCandidate(following, step);
-            }
+            grantVote(from, following, step);
         } else if (role instanceof Role.Candidate own && !own.isPreVote && !(hasAll && goesFirst(from, ask))) {
             // Split vote: both have voted for themselves. One restarts immediately, so that they need not wait for a
             // timeout.
             becomeCandidate(true, step);
+        }
+    }
+
+    /// Grants a pre-vote if this replica could vote for the candidate and has no working leader.
+    private void replyToPreVote(NodeId from, RaftMessage.AskVote ask, boolean mayVote, boolean hasAll, RaftStep step) {
+        boolean hasLeader = hasLeader(from, step);
+        boolean isGranted = !hasLeader && mayVote && ask.term() > state.term();
+        long term = isGranted ? ask.term() : state.term();
+        tell(step, from, new RaftMessage.Vote(term, isGranted, true, isProvisional()));
+        if (!hasLeader && !hasAll) {
+            standInJointStage(step);
+        }
+    }
+
+    /// Votes for a candidate, unless this replica has already voted for another one in this term.
+    private void grantVote(NodeId candidate, Role.Follower following, RaftStep step) {
+        if (state.vote() == null) {
+            write(new RaftRecord.Ballot(state.term(), candidate), step);
+        }
+        if (candidate.equals(state.vote())) {
+            following.candidate = candidate;
+            answerCandidate(following, step);
         }
     }
 
@@ -878,33 +910,46 @@ public final class RaftReplica {
         follower.round = Math.max(follower.round, answer.round());
         follower.heard(settings, step);
         if (answer.isMatch()) {
-            follower.isResting &= answer.index() <= follower.matched;
-            follower.matched = Math.max(follower.matched, answer.index());
-            follower.held = Math.max(follower.held, answer.index());
-            follower.next = Math.max(follower.next, follower.matched + 1);
-            follower.told = Math.max(follower.told, answer.commitIndex());
-            commit(leading);
-            // If the follower needs discarded entries, let the next tick tell it. Otherwise the two would reply to
-            // each other forever.
-            if (follower.next > entries.baseIndex() && mayGetMore(follower)) {
-                send(leading, follower, step);
-            }
-        } else if (answer.index() >= follower.matched && answer.index() + 1 < follower.next) {
-            if (follower.isOnItsWay(answer.index() + 1, settings, step)) {
-                return;
-            }
-            follower.next = answer.index() + 1;
-            send(leading, follower, step);
+            advanceFollower(leading, follower, answer, step);
         } else if (answer.index() < follower.matched) {
-            // This is an old reply, or the follower has lost acknowledged entries. Resending at once could loop
-            // forever.
-            follower.next = follower.matched + 1;
-            follower.rest(step.now().nanosAfterMillis(settings.resendMillis()));
-            if (settings.safeguards().has(Safeguard.NOTICE_SHRUNK_LOG)) {
-                // Only the follower can tell which of the two has happened.
-                long term = entries.has(follower.matched) ? entries.termAt(follower.matched) : 0;
-                tell(step, from, new RaftMessage.Acknowledged(state.term(), follower.matched, term));
-            }
+            handleShorterLog(follower, step);
+        } else if (answer.index() + 1 < follower.next) {
+            resendFrom(answer.index() + 1, leading, follower, step);
+        }
+    }
+
+    /// Records a follower's acknowledgement, advances the commit index, and sends the follower its next entries.
+    private void advanceFollower(Leader leading, Leader.Progress follower, RaftMessage.Appended answer, RaftStep step) {
+        follower.isResting &= answer.index() <= follower.matched;
+        follower.matched = Math.max(follower.matched, answer.index());
+        follower.held = Math.max(follower.held, answer.index());
+        follower.next = Math.max(follower.next, follower.matched + 1);
+        follower.told = Math.max(follower.told, answer.commitIndex());
+        commit(leading);
+        // If the follower needs discarded entries, let the next tick tell it. Otherwise the two would reply to each
+        // other forever.
+        if (follower.next > entries.baseIndex() && mayGetMore(follower)) {
+            send(leading, follower, step);
+        }
+    }
+
+    /// Handles a follower's report of a shorter log than it has acknowledged. Either the report is old, or the
+    /// follower has lost entries. Sending is paused, because an immediate resend could loop forever.
+    private void handleShorterLog(Leader.Progress follower, RaftStep step) {
+        follower.next = follower.matched + 1;
+        follower.rest(step.now().nanosAfterMillis(settings.resendMillis()));
+        if (settings.safeguards().has(Safeguard.NOTICE_SHRUNK_LOG)) {
+            // Only the follower can tell which of the two has happened.
+            long term = entries.has(follower.matched) ? entries.termAt(follower.matched) : 0;
+            tell(step, follower.node, new RaftMessage.Acknowledged(state.term(), follower.matched, term));
+        }
+    }
+
+    /// Resends the entries that a follower lacks, unless they may still be in flight.
+    private void resendFrom(long index, Leader leading, Leader.Progress follower, RaftStep step) {
+        if (!follower.isOnItsWay(index, settings, step)) {
+            follower.next = index;
+            send(leading, follower, step);
         }
     }
 
@@ -929,7 +974,8 @@ public final class RaftReplica {
                 : becomeFollower(leader, step);
     }
 
-    private void follow(NodeId from, RaftMessage.Append append, RaftStep step) {
+    /// Appends the leader's entries if this log matches the leader's up to them, and otherwise reports the mismatch.
+    private void handleAppend(NodeId from, RaftMessage.Append append, RaftStep step) {
         if (append.term() < state.term()) {
             answerOldLeader(from, step);
             return;
@@ -942,24 +988,30 @@ public final class RaftReplica {
         following.round = Math.max(following.round, append.round());
         following.firstCommitIndex = Math.min(following.firstCommitIndex, append.commitIndex());
         long previous = append.previousIndex();
-        if (previous > entries.lastIndex()) {
+        boolean hasPrevious = previous <= entries.lastIndex();
+        if (hasPrevious && !isOther(append)) {
+            acceptAppend(append, following, step);
+            acceptOutOfOrder(following, step);
+            following.owesAnswer = true;
+            answerLeader(following, step);
+        } else if (hasPrevious) {
+            tell(step, from, RaftMessage.Appended.mismatch(state.term(), beforeTermOf(previous)));
+        } else {
             // A small message can overtake a large one. Keep it until the entries before it arrive.
             if (following.early.size() < settings.unansweredMax()) {
                 following.early.put(previous, append);
             }
             tell(step, from, RaftMessage.Appended.mismatch(state.term(), entries.lastIndex()));
-        } else if (isOther(append)) {
-            tell(step, from, RaftMessage.Appended.mismatch(state.term(), beforeTermOf(previous)));
-        } else {
-            take(append, following, step);
-            while (!following.early.isEmpty() && following.early.firstKey() <= entries.lastIndex()) {
-                RaftMessage.Append next = following.early.pollFirstEntry().getValue();
-                if (!isOther(next)) {
-                    take(next, following, step);
-                }
+        }
+    }
+
+    /// Accepts the buffered messages whose preceding entries have arrived.
+    private void acceptOutOfOrder(Role.Follower following, RaftStep step) {
+        while (!following.early.isEmpty() && following.early.firstKey() <= entries.lastIndex()) {
+            RaftMessage.Append next = following.early.pollFirstEntry().getValue();
+            if (!isOther(next)) {
+                acceptAppend(next, following, step);
             }
-            following.owesAnswer = true;
-            answerLeader(following, step);
         }
     }
 
@@ -969,7 +1021,7 @@ public final class RaftReplica {
         return previous > entries.baseIndex() && entries.termAt(previous) != append.previousTerm();
     }
 
-    private void take(RaftMessage.Append append, Role.Follower following, RaftStep step) {
+    private void acceptAppend(RaftMessage.Append append, Role.Follower following, RaftStep step) {
         take(append.entries(), step);
         following.isLeftBehind = false;
         following.heldByAll = append.heldByAll();
