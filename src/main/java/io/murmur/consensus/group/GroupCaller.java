@@ -250,42 +250,56 @@ public final class GroupCaller implements Requester {
             heardNanos = step.now().nanos();
         }
         switch (message) {
-            case GroupMessage.Decided _ -> {}
+            case Answered answered -> handleReply(from, answered, step);
+            case Declined declined -> handleDeclined(from, declined, step);
+            case GroupMessage.Outdated outdated -> handleOutdated(outdated, step);
+            case GroupMessage.Found(var leader) -> handleKnownLeader(leader, step);
             case GroupMessage.Woken(var waiter) -> blocked.wake(waiter, step);
             case GroupMessage.Announced entry -> deliver(entry, step);
-            case GroupMessage.Found(var leader) -> {
-                if (!leader.equals(target) && step.isReachable(leader) && isSilent(step)) {
-                    turnTo(leader, step);
-                }
-            }
-            case Answered answered -> {
-                Open one = find(answered.name());
-                if (one != null) {
-                    one.reply = answered.reply();
-                    one.served = servedBy(from, answered, Objects.requireNonNull(one.sentIn), step);
-                    lastAnswered = Math.max(lastAnswered, one.number);
-                    fence = one.number > fence ? 0 : fence;
-                    if (one.number == oldest().number) {
-                        noteProgress(step);
-                    }
-                    answerInOrder(one, step);
-                }
-            }
-            case GroupMessage.Outdated(var name, var mayHaveRun, var start) -> {
-                Open one = find(name);
-                if (one != null) {
-                    one.mayHaveRun |= mayHaveRun;
-                    startAbove(start, one, step);
-                }
-            }
-            case Declined(var name, var mayHaveRun, var leader) -> {
-                Open one = find(name);
-                if (one != null) {
-                    one.mayHaveRun |= mayHaveRun;
-                    sendAgain(one);
-                    decline(from, leader, step);
-                }
-            }
+            // Only Paxos proposers send this message.
+            case GroupMessage.Decided _ -> {}
+        }
+    }
+
+    /// Stores the reply to a command, and delivers it unless an earlier command of its connection is still open.
+    private void handleReply(NodeId from, Answered answered, CallerStep step) {
+        Open one = find(answered.name());
+        if (one == null) {
+            return;
+        }
+        one.reply = answered.reply();
+        one.served = servedBy(from, answered, Objects.requireNonNull(one.sentIn), step);
+        lastAnswered = Math.max(lastAnswered, one.number);
+        if (one.number > fence) {
+            fence = 0;
+        }
+        if (one.number == oldest().number) {
+            noteProgress(step);
+        }
+        answerInOrder(one, step);
+    }
+
+    private void handleDeclined(NodeId from, Declined declined, CallerStep step) {
+        Open one = find(declined.name());
+        if (one != null) {
+            one.mayHaveRun |= declined.mayHaveRun();
+            sendAgain(one);
+            decline(from, declined.leader(), step);
+        }
+    }
+
+    private void handleOutdated(GroupMessage.Outdated outdated, CallerStep step) {
+        Open one = find(outdated.name());
+        if (one != null) {
+            one.mayHaveRun |= outdated.mayHaveRun();
+            startAbove(outdated.start(), one, step);
+        }
+    }
+
+    /// Switches to the leader that another replica has named, if the target is still silent.
+    private void handleKnownLeader(NodeId leader, CallerStep step) {
+        if (!leader.equals(target) && step.isReachable(leader) && isSilent(step)) {
+            turnTo(leader, step);
         }
     }
 
@@ -408,15 +422,7 @@ public final class GroupCaller implements Requester {
             busyNanos = step.now().nanos();
         }
         endOverdue(step);
-        for (Open one : open.values()) {
-            if (step.now().nanos() - one.sinceNanos < LOST_AFTER * patienceNanos()) {
-                break;
-            } else if (waitedNanos(one, step) >= LOST_AFTER * patienceNanos()) {
-                one.mayHaveRun = true;
-                sendAgain(one);
-                isDeclined = true;
-            }
-        }
+        markLostForResend(step);
         if (!step.isReachable(target)) {
             turnTo(nextTarget(step), step);
         } else if (isSilent(step)) {
@@ -425,6 +431,26 @@ public final class GroupCaller implements Requester {
             sendOpen(step);
         }
         blocked.tick(target, step);
+        releaseLargeReply(step);
+    }
+
+    /// Marks the commands for resending that have had no reply for long enough to count as lost.
+    private void markLostForResend(CallerStep step) {
+        long lostNanos = LOST_AFTER * patienceNanos();
+        for (Open one : open.values()) {
+            if (step.now().nanos() - one.sinceNanos < lostNanos) {
+                // The remaining commands are younger still.
+                break;
+            } else if (waitedNanos(one, step) >= lostNanos) {
+                one.mayHaveRun = true;
+                sendAgain(one);
+                isDeclined = true;
+            }
+        }
+    }
+
+    /// Sends [#RELEASE] once the floor has passed a command with a large reply.
+    private void releaseLargeReply(CallerStep step) {
         if (lastLarge != 0 && (open.isEmpty() || oldest().number > lastLarge)) {
             lastLarge = 0;
             begin(RELEASE, null, LOST_AFTER * settings.patienceMillis(), step);

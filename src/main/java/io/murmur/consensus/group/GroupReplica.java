@@ -313,19 +313,32 @@ public final class GroupReplica {
             return;
         }
         long nowMillis = LogTime.now(wallMillis, step.now().wallMillis(), settings.surroundings());
-        List<Key> ended = leaderTerm != null
-                ? rows.endedBy(nowMillis, EXPIRED_MAX)
-                : rows.endedBy(nowMillis - (followsReachableLeader(step) ? FOLLOWER_LAG_MILLIS : 0), 1);
-        boolean wantsLeader = leaderTerm == null && (!ended.isEmpty() || hasOrphanedLocks(step));
+        if (leaderTerm != null) {
+            expireAsLeader(leaderTerm, nowMillis, step);
+        } else {
+            expireAsFollower(nowMillis, step);
+        }
+    }
+
+    private void expireAsLeader(LeaderTerm leading, long nowMillis, GroupStep step) {
+        List<Key> ended = rows.endedBy(nowMillis, EXPIRED_MAX);
+        if (!ended.isEmpty()) {
+            leading.expire(ended, step);
+            react(step);
+        }
+        hasWantedLeader = false;
+    }
+
+    /// Makes sure that the group gets a leader if it has expired keys or orphaned locks.
+    private void expireAsFollower(long nowMillis, GroupStep step) {
+        long lagMillis = followsReachableLeader(step) ? FOLLOWER_LAG_MILLIS : 0;
+        boolean wantsLeader = !rows.endedBy(nowMillis - lagMillis, 1).isEmpty() || hasOrphanedLocks(step);
         if (wantsLeader) {
             if (hasWantedLeader && raft.leader() == null) {
                 // This replica may lack entries and be unable to win, while the others see no need for a leader.
                 raft.urgeElection(step);
             }
             raft.want(false, step);
-            react(step);
-        } else if (leaderTerm != null && !ended.isEmpty()) {
-            leaderTerm.expire(ended, step);
             react(step);
         }
         hasWantedLeader = wantsLeader && raft.leader() == null;

@@ -101,8 +101,8 @@ import org.jspecify.annotations.Nullable;
 /// A command that changes nothing is normally not logged. Its reply waits for two conditions:
 ///
 /// - The uncommitted entries that it read from are committed. Otherwise the client could see a write that is lost
-///   with this leader. `readIndex` tracks the last such entry, so a read waits for a sync only if its own keys are
-///   being written.
+///   with this leader. `readIndex` tracks the last such entry. A read of keys that are not being written needs no
+///   sync itself, although its reply is queued behind those of earlier reads.
 /// - A majority confirms, after the command has run, that this replica is still the leader. Otherwise a deposed leader
 ///   could miss the writes of its successor. One round of confirmation serves all reads of a batch. There are no
 ///   leases, so safety does not depend on clocks.
@@ -540,7 +540,7 @@ final class LeaderTerm {
 
     // Step 4: record its outcome.
 
-    /// Adds a write to the open batch, or queues the reply of a read.
+    /// Queues the reply of a read, or adds a write to the open batch.
     ///
     /// @param isRetry whether the reply comes from an earlier attempt, so that nothing was executed now
     private void recordOutcome(
@@ -548,10 +548,10 @@ final class LeaderTerm {
         Submit submit = command.submit();
         Reply reply = isRetry ? outcome : noteBlockingAttempt(submit, workspace, outcome, step);
         boolean mustBeLogged = workspace.changedBytes() != 0 || submit.mayHaveRun() || isRetry;
-        if (mustBeLogged && mayLogEarlierReplies(submit)) {
-            recordWrite(command, workspace, reply, startNanos, step);
-        } else if (!mustBeLogged) {
+        if (!mustBeLogged) {
             recordRead(command, workspace, reply, startNanos, step);
+        } else if (mayLogEarlierReplies(submit)) {
+            recordWrite(command, workspace, reply, startNanos, step);
         } else {
             // The caller gets the earlier replies in a moment. When it resends this command, they need not be logged.
             decline(submit.name(), step);
@@ -643,8 +643,8 @@ final class LeaderTerm {
 
     // Step 5: replicate the batch.
 
-    /// Ends the open batch. Appends its changes to the log, starts the confirmation of its reads, wakes the blocked
-    /// clients that can now be served, and sends the result to the followers.
+    /// Ends the open batch. Appends its changes to the log, starts the confirmation of its reads, and wakes the blocked
+    /// clients that can now be served. Then sends the new entry and the confirmation round to the followers.
     void endBatch(GroupStep step) {
         if (!isBatchEmpty()) {
             appendBatch(step);

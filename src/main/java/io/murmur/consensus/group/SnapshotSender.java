@@ -135,25 +135,35 @@ final class SnapshotSender {
                 .removeIf(one -> step.now().hasReached(one.getValue().silentNanos)
                         || one.getValue().changed.size() > CHANGED_MAX);
         receivers.forEach((node, receiver) -> {
-            AskRows ask = receiver.asked;
             if (receiver.neededIndex > 0 && Math.min(applied, raft.heldWithout(node)) >= receiver.neededIndex) {
                 receiver.neededIndex = 0;
             }
-            if (ask != null && receiver.neededIndex == 0 && !receiver.isLoading) {
-                try {
-                    Page page = receiver.sent;
-                    if (page == null || page.number() == ask.taken()) {
-                        page = next(receiver, ask, applied, wallMillis, results);
-                        receiver.sent = page;
-                    }
-                    receiver.asked = null;
-                    step.send(node, page);
-                } catch (RowOnDisk missing) {
-                    receiver.isLoading = true;
-                    step.load(missing.wanted());
-                }
+            if (receiver.neededIndex == 0 && !receiver.isLoading) {
+                sendPage(node, receiver, applied, wallMillis, results, step);
             }
         });
+    }
+
+    /// Replies to a replica's pending request, if it has one. Sends the next page, or the last page again if the
+    /// replica has not applied it. If the next page needs rows from disk, starts to load them instead.
+    private void sendPage(
+            NodeId node, Receiver receiver, long applied, long wallMillis, ResultMemory results, GroupStep step) {
+        AskRows ask = receiver.asked;
+        if (ask == null) {
+            return;
+        }
+        try {
+            Page page = receiver.sent;
+            if (page == null || page.number() == ask.taken()) {
+                page = next(receiver, ask, applied, wallMillis, results);
+                receiver.sent = page;
+            }
+            receiver.asked = null;
+            step.send(node, page);
+        } catch (RowOnDisk missing) {
+            receiver.isLoading = true;
+            step.load(missing.wanted());
+        }
     }
 
     private Page next(Receiver receiver, AskRows ask, long applied, long wallMillis, ResultMemory results) {

@@ -179,6 +179,13 @@ public final class WaitingLines {
         if (line == null) {
             return;
         }
+        List<Waiting> served = dryRun(key, line, trials);
+        awaitRetries(key, served, now);
+        served.forEach(one -> wake(one, sender));
+    }
+
+    /// Executes the commands of a key's queue as a dry run, and returns the clients whose commands do not block.
+    private List<Waiting> dryRun(Key key, TreeSet<Waiting> line, Supplier<Workspace> trials) {
         List<Waiting> served = new ArrayList<>();
         try {
             for (Waiting one : line) {
@@ -197,6 +204,11 @@ public final class WaitingLines {
             // Wake the client whose command failed, so that it gets the error. The clients after it are checked again
             // later.
         }
+        return served;
+    }
+
+    /// Reserves a key for the clients that are being woken, until they have retried.
+    private void awaitRetries(Key key, List<Waiting> served, Now now) {
         // Do not wait for a transaction's coordinator to retry. Its command consumes nothing, and another group may
         // have served it.
         List<Name> takers = served.stream()
@@ -208,7 +220,6 @@ public final class WaitingLines {
             offered.put(key, offer);
             offer.away().forEach(name -> woken.put(name, offer));
         }
-        served.forEach(one -> wake(one, sender));
     }
 
     private void wake(Waiting one, BiConsumer<NodeId, Message> sender) {
