@@ -11,13 +11,13 @@ import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Registers meters whose values are read from suppliers.
+/// Registers Micrometer meters whose values are read from suppliers.
 ///
-/// Micrometer holds the object behind a meter only weakly, so this class keeps a reference to it as long as the
-/// registry exists.
+/// Micrometer holds only a weak reference to the object behind a meter. This class therefore keeps a strong reference
+/// to the object for as long as the registry exists.
 final class Bindings {
 
-    /// A tag with its value.
+    /// The name and value of a metric label.
     record Tag(String name, String value) {}
 
     private final MeterRegistry registry;

@@ -9,15 +9,15 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import java.util.List;
 
-/// Micrometer's metrics of the JVM and the process. They are computed when they are read, except for garbage
-/// collections, which are counted by a listener.
+/// Registers Micrometer's standard metrics for the JVM and the process. Their values are computed when they are read,
+/// except that a listener counts the garbage collections.
 final class JvmMetrics implements AutoCloseable {
 
     private final JvmGcMetrics collections = new JvmGcMetrics();
 
     JvmMetrics(MeterRegistry registry) {
         new JvmMemoryMetrics().bindTo(registry);
-        // The number of used bytes is enough.
+        // For buffer pools, only the number of used bytes is of interest.
         for (String name : List.of("jvm.buffer.count", "jvm.buffer.total.capacity")) {
             registry.find(name).meters().forEach(registry::remove);
         }
@@ -28,7 +28,7 @@ final class JvmMetrics implements AutoCloseable {
         new UptimeMetrics().bindTo(registry);
     }
 
-    /// Removes the listener.
+    /// Removes the garbage collection listener.
     @Override
     public void close() {
         collections.close();

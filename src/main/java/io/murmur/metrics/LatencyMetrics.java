@@ -15,11 +15,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
-/// Where the time of operations goes: a histogram of each part for reads and for writes, and sums of each stage by
-/// node. Safe to use from any thread; recording allocates next to nothing.
+/// Records where operations spend their time. Thread-safe; recording allocates almost no memory.
+///
+/// There is a histogram for each [TimeKind] (network, waiting and processing), separately for reads and writes. There
+/// is also a total for each [Stage] on each node.
 public final class LatencyMetrics {
 
-    /// How often operations came through a stage of a node, and how long they were there in all.
+    /// The number of times that operations passed through one stage on one node, and the total time that they spent
+    /// there.
     private static final class Tally {
         private final LongAdder count = new LongAdder();
         private final LongAdder nanos = new LongAdder();
@@ -55,19 +58,19 @@ public final class LatencyMetrics {
 
     private Timer timer(String kind, TimeKind part) {
         return Timer.builder("murmur.delay")
-                .description("Where the time of operations went, from the command to the delivery of its outcome")
+                .description("Time of operations by part, from reading the command to delivering the outcome")
                 .tag("kind", kind)
                 .tag("part", part.text())
                 .serviceLevelObjectives(OperationMetrics.BOUNDS)
                 .register(registry);
     }
 
-    /// Says how a node is shown. One that is not named is shown by its id.
+    /// Sets the name that the label `node` has for a node. A node without a name is labelled with its id.
     public void name(NodeId node, String name) {
         names.put(node, name);
     }
 
-    /// An operation was delivered.
+    /// Records the critical path of an operation whose outcome has been delivered.
     void record(OperationKind kind, List<Span> path) {
         EnumMap<TimeKind, Timer> timers = kind.isWrite() ? writes : reads;
         long network = 0;

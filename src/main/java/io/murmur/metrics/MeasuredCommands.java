@@ -5,8 +5,8 @@ import io.murmur.machine.trace.Span;
 import io.murmur.server.redis.group.CommandMeter;
 import java.util.List;
 
-/// Measures commands on keys of `raft` namespaces like operations on others: those that only read as `get`, all
-/// others as `put`.
+/// Records commands on `raft` and `paxos` keys in the same metrics as leaderless operations. A read-only command
+/// counts as a `get`, and any other command as a `put`.
 public record MeasuredCommands(OperationMetrics metrics, LatencyMetrics delays) implements CommandMeter {
 
     @Override

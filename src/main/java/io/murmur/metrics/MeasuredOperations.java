@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Passes operations on, and measures their duration and result.
+/// Wraps a [ClientOperations], and records the duration and result of each leaderless operation that passes through.
 public final class MeasuredOperations implements ClientOperations {
 
     private final ClientOperations operations;
@@ -18,7 +18,7 @@ public final class MeasuredOperations implements ClientOperations {
     private final LatencyMetrics delays;
     private final LongSupplier nanoClock;
 
-    /// @param nanoClock monotonic nanoseconds
+    /// @param nanoClock provides the monotonic time in nanoseconds
     public MeasuredOperations(
             ClientOperations operations, OperationMetrics metrics, LatencyMetrics delays, LongSupplier nanoClock) {
         this.delays = delays;

@@ -34,8 +34,10 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
-/// All metrics of a node. Each part of the node registers its metrics when it starts; until then they are missing on
-/// the page. Thread-safe.
+/// The registry of all metrics of a node. Thread-safe.
+///
+/// When a component of the node starts, its metrics are registered with one of the `bind` methods. Until then they
+/// are missing from `/metrics`.
 public final class NodeMetrics implements AutoCloseable {
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -45,7 +47,7 @@ public final class NodeMetrics implements AutoCloseable {
     private final LatencyMetrics delays = new LatencyMetrics(registry);
     private final JvmMetrics jvm = new JvmMetrics(registry);
     private final MultiGauge certificateFlaws = MultiGauge.builder("murmur.tls.flawed")
-            .description("1 for each flaw of the files of certificates, whether they are refused or in use")
+            .description("1 for each flaw in the certificate files, whether they are rejected or in use")
             .register(registry);
     private final RateWindow reads = new RateWindow();
     private final RateWindow writes = new RateWindow();
@@ -53,24 +55,24 @@ public final class NodeMetrics implements AutoCloseable {
     private volatile @Nullable ServerStatistics served;
     private volatile @Nullable RaftMetrics raft;
 
-    /// Key lookups and expired keys, counted by the Redis server and by the replicas.
+    /// Returns the counters of key lookups and expired keys, which the Redis server and the replicas update.
     public KeyStatistics keys() {
         return keys;
     }
 
-    /// Durations of operations, recorded by [MeasuredOperations].
+    /// Returns the metrics for the durations of operations, which [MeasuredOperations] records.
     public OperationMetrics operations() {
         return operations;
     }
 
-    /// Latency breakdowns, recorded by [MeasuredOperations].
+    /// Returns the metrics for latency breakdowns, which [MeasuredOperations] records.
     public LatencyMetrics delays() {
         return delays;
     }
 
-    /// Updates rates. To be called once a second.
+    /// Updates the rates. Must be called once per second.
     ///
-    /// @param nowNanos monotonic nanoseconds
+    /// @param nowNanos the current monotonic time
     public void tick(long nowNanos) {
         reads.sample(nowNanos, operations.reads());
         writes.sample(nowNanos, operations.writes());
@@ -80,16 +82,17 @@ public final class NodeMetrics implements AutoCloseable {
         }
     }
 
-    /// Successful reads per second, averaged over ten seconds.
+    /// Returns the successful reads per second, averaged over ten seconds.
     public double readsPerSecond() {
         return reads.perSecond();
     }
 
-    /// Successful writes per second, averaged over ten seconds.
+    /// Returns the successful writes per second, averaged over ten seconds.
     public double writesPerSecond() {
         return writes.perSecond();
     }
 
+    /// Registers the metrics of the node's readiness, peers, partitions, keys and clock.
     public void bindNode(NodeSource node) {
         bindings.gauge(
                 "murmur.ready",
@@ -98,7 +101,7 @@ public final class NodeMetrics implements AutoCloseable {
         bindings.gauge("murmur.peers", "Other members of the cluster", asDouble(node.peers()));
         bindings.gauge(
                 "murmur.peers.reachable",
-                "Other members this node was in touch with lately",
+                "Other members that this node can reach",
                 asDouble(node.peersReachable()));
         bindings.gauge(
                 "murmur.placement.epoch",
@@ -112,10 +115,10 @@ public final class NodeMetrics implements AutoCloseable {
                 "murmur.partitions.degraded",
                 "Partitions that lack the replica of a node that was declared lost",
                 asDouble(node.partitionsWithLostReplica()));
-        bindings.gauge("murmur.keys", "Living keys in the partitions this node owns", asDouble(node.keys()));
+        bindings.gauge("murmur.keys", "Live keys in the partitions with a replica on this node", asDouble(node.keys()));
         bindings.gauge(
                 "murmur.keys.first",
-                "Living keys in the partitions this node is the first replica of",
+                "Live keys in the partitions whose first replica is on this node",
                 asDouble(node.keysFirst()));
         bindings.seconds(
                 "murmur.clock.lead",
@@ -123,17 +126,17 @@ public final class NodeMetrics implements AutoCloseable {
                 node.clockLeadSeconds());
     }
 
+    /// Registers the metrics of anti-entropy.
     public void bindExchanges(ExchangeStatistics exchanges) {
-        String ended = "Exchanges, which follow an announcement of another node that differs from what this one holds, "
-                + "by how they ended";
+        String ended = "Anti-entropy exchanges that found a difference, by result";
         bindings.counter("murmur.exchanges", ended, new Bindings.Tag("result", "done"), exchanges::ended);
         bindings.counter("murmur.exchanges", ended, new Bindings.Tag("result", "broken_off"), exchanges::givenUp);
         bindings.counter(
                 "murmur.exchange.differing",
-                "Partitions that differed when an exchange began, each time one did",
+                "Partitions that differed when an exchange began, counted for each exchange",
                 exchanges::differing);
-        String fetched = "Objects fetched from other nodes: clocks told that they were missing, or trees that they "
-                + "differed although clocks did not";
+        String fetched = "Objects fetched from other nodes, because clocks showed that they were missing or "
+        + "because Merkle trees differed";
         bindings.counter(
                 "murmur.exchange.fetched", fetched, new Bindings.Tag("by", "clocks"), exchanges::fetchedByClocks);
         bindings.counter(
@@ -141,18 +144,18 @@ public final class NodeMetrics implements AutoCloseable {
         bindings.bytesCounter("murmur.exchange.fetched", "Bytes of fetched objects", exchanges::fetchedBytes);
         bindings.seconds(
                 "murmur.exchange.agreement.age",
-                "Since this node and each other one held the same of every partition that both own",
+                "Longest time since this node matched a peer in all partitions that they share",
                 exchanges::agreementAgeSeconds);
     }
 
-    /// Registers the metrics of asynchronous replication.
+    /// Registers the metrics of asynchronous replication in `passive` namespaces.
     public void bindPulls(PullStatistics pulls) {
         bindings.seconds(
                 "murmur.pull.behind",
-                "Since the first passive write of this node that another replica has not fetched",
+                "Age of the oldest passive write of this node that another replica has not fetched",
                 pulls::behindSeconds);
         Timer lag = Timer.builder("murmur.pull.lag")
-                .description("From a passive write of this node until another replica had it on its disk")
+                .description("Time from a passive write on this node until another replica has stored it")
                 .register(registry);
         pulls.listen(nanos -> lag.record(nanos, TimeUnit.NANOSECONDS));
     }
@@ -184,18 +187,18 @@ public final class NodeMetrics implements AutoCloseable {
 
     /// Registers the metrics of gossip.
     ///
-    /// @param oldestSeconds age of the oldest report about another node
+    /// @param oldestSeconds provides the age of the oldest report about another node
     public void bindGossip(DoubleSupplier oldestSeconds) {
         bindings.seconds(
-                "murmur.gossip.oldest", "Since the node that was heard of longest ago said how it is", oldestSeconds);
+                "murmur.gossip.oldest", "Age of the oldest gossip report about another node", oldestSeconds);
     }
 
     /// Registers the age of the last backup.
     public void bindBackup(DoubleSupplier ageSeconds) {
-        bindings.seconds("murmur.backup.age", "Since the last online backup of the cluster was complete", ageSeconds);
+        bindings.seconds("murmur.backup.age", "Time since the last online backup of the cluster finished", ageSeconds);
     }
 
-    /// Registers the signs that the time of the whole cluster is or was wrong.
+    /// Registers the metrics that indicate that the time of the whole cluster is or was wrong.
     public void bindClockWatch(DoubleSupplier jumpedSeconds, DoubleSupplier writtenAheadSeconds) {
         bindings.seconds(
                 "murmur.clock.jumped", "Sum of the jumps of the cluster's time since this node started", jumpedSeconds);
@@ -208,20 +211,20 @@ public final class NodeMetrics implements AutoCloseable {
     /// Registers the metrics of purging.
     public void bindPurge(PurgeStatistics purge) {
         bindings.counter(
-                "murmur.purge.keys", "Deleted keys that this node had all replicas forget", purge::purgedSoFar);
+                "murmur.purge.keys", "Deleted keys that this node purged from all replicas", purge::purgedSoFar);
         bindings.counter(
                 "murmur.purge.deferred",
-                "Tries that were given up because a replica did not hold the same, or did not answer",
+                "Purges deferred because a replica differed or did not reply",
                 purge::deferredSoFar);
         bindings.gauge(
                 "murmur.purge.waiting",
-                "Deleted keys this node is to purge: those it knows of just now",
+                "Deleted keys that this node knows of and has yet to purge",
                 purge::waiting);
     }
 
     /// Registers the metrics of hinted handoff.
     ///
-    /// @param kept keys currently kept for unreachable replicas
+    /// @param kept provides the number of keys that this node currently stores for unreachable replicas
     public void bindHandoff(LongSupplier kept, HandoffStatistics handoff) {
         bindings.gauge(
                 "murmur.handoff.waiting",
@@ -229,39 +232,40 @@ public final class NodeMetrics implements AutoCloseable {
                 asDouble(kept));
         bindings.counter(
                 "murmur.handoff.keys",
-                "Keys that this node kept until their replicas held them",
+                "Keys that this node handed off to their replicas",
                 handoff::handedOffSoFar);
     }
 
-    /// Adds the scrub of `raft` namespaces to the metrics of scrub.
+    /// Includes the scrub of `raft` and `paxos` rows in the scrub metrics.
     ///
-    /// @param rows gives null while there are no such namespaces
+    /// @param rows provides that scrub, or null while there are no such namespaces
     public void bindRowScrub(Supplier<@Nullable RowScrub> rows) {
         rowScrub = rows;
     }
 
-    /// Registers the metrics of scrub.
+    /// Registers the metrics of the scrub, which checks stored rows for corruption, and of the repair of corrupt
+    /// rows.
     public void bindScrub(ScrubStatistics scrub) {
         Supplier<@Nullable RowScrub> led = () -> rowScrub.get();
         bindings.counter(
                 "murmur.scrub.rows",
-                "Rows read to find what is not as it was written",
+                "Rows that the scrub has checked for corruption",
                 () -> scrub.rows() + (long) ofLed(led, RowScrub::rows));
         bindings.bytesCounter(
                 "murmur.scrub.read",
-                "Bytes of their objects",
+                "Bytes of objects that the scrub has read",
                 () -> scrub.bytes() + (long) ofLed(led, RowScrub::bytes));
         for (Flaw.Kind kind : Flaw.Kind.values()) {
             bindings.counter(
                     "murmur.scrub.flaws",
-                    "Rows and segments that are not as they were written, each time one was met",
+                    "Corrupt rows and segments, counted each time one is found",
                     new Bindings.Tag("kind", kind.name().toLowerCase(Locale.ROOT)),
                     () -> scrub.foundSoFar(kind)
                             + (kind == Flaw.Kind.OBJECT_UNREADABLE ? (long) ofLed(led, RowScrub::flaws) : 0));
         }
         bindings.gauge(
                 "murmur.restore.waiting",
-                "Keys whose rows are not as they were written and wait to be restored from other replicas",
+                "Corrupt keys that are waiting to be restored from other replicas",
                 scrub::restoringNow);
         bindings.counter(
                 "murmur.restore.keys", "Keys whose rows were restored from other replicas", scrub::restoredSoFar);
@@ -271,38 +275,38 @@ public final class NodeMetrics implements AutoCloseable {
                 scrub::lostSoFar);
         bindings.seconds(
                 "murmur.scrub.age",
-                "Since the partition for which that is longest ago was read whole, or since the start",
+                "Longest time since a partition was fully read, or since the node started",
                 () -> Math.max(scrub.ageSeconds(), ofLed(led, RowScrub::ageSeconds)));
     }
 
     /// Registers the metrics of the Redis server.
     ///
-    /// @param connections open client connections
+    /// @param connections provides the number of open client connections
     public void bindServer(LongSupplier connections, ServerStatistics server) {
         served = server;
         String lookups = "Keys that reading commands looked up, by whether they existed";
         bindings.counter("murmur.keyspace.lookups", lookups, new Bindings.Tag("result", "hit"), keys.hits()::sum);
         bindings.counter("murmur.keyspace.lookups", lookups, new Bindings.Tag("result", "miss"), keys.misses()::sum);
         bindings.counter("murmur.keyspace.expired", "Keys deleted because they had expired", keys.expired()::sum);
-        bindings.gauge("murmur.redis.connections", "Connections of clients open now", asDouble(connections));
-        bindings.counter("murmur.redis.connections.accepted", "Connections of clients taken", server.accepted()::sum);
+        bindings.gauge("murmur.redis.connections", "Open client connections", asDouble(connections));
+        bindings.counter("murmur.redis.connections.accepted", "Client connections accepted", server.accepted()::sum);
         bindings.counter(
                 "murmur.redis.connections.rejected",
                 "Connections refused because there were too many",
                 server.rejected()::sum);
-        String closed = "Connections closed by this node: garbage did not speak the protocol, stalled did not read "
-                + "its answers or held too much memory";
+        String closed = "Connections closed by this node, by reason: garbage (protocol error) or stalled "
+        + "(unread replies or too much memory)";
         bindings.counter(
                 "murmur.redis.connections.cut", closed, new Bindings.Tag("reason", "garbage"), server.garbage()::sum);
         bindings.counter(
                 "murmur.redis.connections.cut", closed, new Bindings.Tag("reason", "stalled"), server.cut()::sum);
-        bindings.counter("murmur.redis.commands", "Commands taken in", server.commands()::sum);
+        bindings.counter("murmur.redis.commands", "Commands received", server.commands()::sum);
         bindings.counter("murmur.redis.errors", "Commands answered with an error", server.errors()::sum);
         bindings.bytesCounter("murmur.redis.received", "Bytes received from clients", server.bytesIn()::sum);
         bindings.bytesCounter("murmur.redis.sent", "Bytes sent to clients", server.bytesOut()::sum);
     }
 
-    /// Shows the state of `CLIENT TRACKING`.
+    /// Registers the metrics of `CLIENT TRACKING`.
     public void bindTracking(Supplier<Tracking.Figures> figures) {
         bindings.gauge(
                 "murmur.tracking.clients",
@@ -318,24 +322,24 @@ public final class NodeMetrics implements AutoCloseable {
                 () -> figures.get().resets());
     }
 
-    /// Registers the metrics of certificates.
+    /// Registers the metrics of TLS certificates.
     ///
-    /// @param secondsLeft until the certificate of this node expires
-    /// @param areOld whether files have changed and are not in use
+    /// @param secondsLeft provides the time until this node's certificate expires
+    /// @param areOld tells whether the certificate files have changed while the node still uses the previous ones
     public void bindCertificates(DoubleSupplier secondsLeft, BooleanSupplier areOld) {
         bindings.seconds(
                 "murmur.tls.expiry",
-                "Until the certificate of this node, or one that leads to its authority, expires",
+                "Time until the first certificate in this node's chain expires",
                 secondsLeft);
         bindings.gauge(
                 "murmur.tls.outdated",
-                "1 while changed files of certificates are refused and earlier ones hold, else 0",
+                "1 while this node rejects new certificate files and uses the old ones, else 0",
                 () -> areOld.getAsBoolean() ? 1 : 0);
     }
 
-    /// Shows what is wrong with the files of certificates. There is a series only for what is.
+    /// Sets the current flaws of the certificate files. Each flaw has a series only while it exists.
     ///
-    /// @param reasons replace those from before
+    /// @param reasons the current flaws, which replace the previous ones
     public void showCertificateFlaws(Collection<String> reasons) {
         certificateFlaws.register(
                 reasons.stream()
@@ -344,42 +348,42 @@ public final class NodeMetrics implements AutoCloseable {
                 true);
     }
 
-    /// Registers refusals of users.
+    /// Registers the counters of failed logins and denied requests.
     ///
-    /// @param refused how many there were, by reason
+    /// @param refused the counter for each reason
     public void bindAccess(Map<String, LongSupplier> refused) {
-        byReason("murmur.access.refused", "Refusals of users, by reason", refused);
+        byReason("murmur.access.refused", "Failed logins and denied requests, by reason", refused);
     }
 
     /// Registers the metrics of frames between nodes.
     ///
-    /// @param expired requests that were dropped because their senders had stopped waiting
+    /// @param expired provides the number of requests that were dropped because they had timed out at their senders
     public void bindFrames(FrameStatistics frames, LongSupplier expired) {
         bindings.counter("murmur.frames.sent", "Frames sent to other nodes", frames::framesOut);
         bindings.counter("murmur.messages.sent", "Messages in frames sent to other nodes", frames::messagesOut);
         bindings.counter("murmur.frames.sent.bytes", "Bytes of frames sent to other nodes", frames::bytesOut);
         bindings.counter(
                 "murmur.frames.linked",
-                "Of the frames sent, those that went over links of their own",
+                "Frames sent over direct links instead of Pekko remoting",
                 frames::linkedOut);
-        bindings.counter("murmur.frames.received", "Frames of other nodes that were taken", frames::framesIn);
-        bindings.counter("murmur.messages.received", "Messages in frames that were taken", frames::messagesIn);
-        bindings.counter("murmur.frames.received.bytes", "Bytes of frames that were taken", frames::bytesIn);
+        bindings.counter("murmur.frames.received", "Frames accepted from other nodes", frames::framesIn);
+        bindings.counter("murmur.messages.received", "Messages in accepted frames", frames::messagesIn);
+        bindings.counter("murmur.frames.received.bytes", "Bytes of accepted frames", frames::bytesIn);
         Map<String, LongSupplier> dropped = new TreeMap<>();
         for (DropReason reason : DropReason.values()) {
             dropped.put(reason.text(), () -> frames.droppedFor(reason));
         }
         dropped.put("unread", frames::framesCrowdedOut);
-        byReason("murmur.frames.dropped", "Frames of other nodes that were not taken, by reason", dropped);
+        byReason("murmur.frames.dropped", "Frames between nodes that were dropped, by reason", dropped);
         byReason(
                 "murmur.messages.dropped",
-                "Messages neither sent nor handed over, by reason",
+                "Messages that were neither sent nor delivered, by reason",
                 Map.of("unaddressed", frames::unaddressed, "expired", expired));
     }
 
     /// Registers the metrics of TLS between nodes.
     ///
-    /// @param refused how many connections were refused, by reason
+    /// @param refused the counter of refused connections for each reason
     public void bindNodeTls(Map<String, LongSupplier> refused) {
         byReason(
                 "murmur.tls.nodes.refused",
@@ -392,26 +396,26 @@ public final class NodeMetrics implements AutoCloseable {
                 (reason, counter) -> bindings.counter(name, description, new Bindings.Tag("reason", reason), counter));
     }
 
-    /// Registers the metrics of the database.
+    /// Registers the metrics of the storage engine.
     public void bindStorage(StorageCounters storage) {
         bindings.timer(
                 "murmur.storage.commit",
                 "Writes to the database and to the Raft log, syncs included",
                 storage::commits,
                 storage::commitNanos);
-        bindings.counter("murmur.storage.requests", "Requests carried out by commits", storage::requests);
+        bindings.counter("murmur.storage.requests", "Requests written by commits", storage::requests);
         bindings.counter("murmur.storage.syncs", "Commits that waited for the disk", storage::syncs);
         bindings.bytesCounter("murmur.storage.written", "Bytes of commits", storage::bytes);
     }
 
     /// Registers the metrics of the data directory.
     ///
-    /// @param damaged rows that were read and are damaged
-    /// @param freeBytes of its file system
-    /// @param reserveBytes below which writes are refused
+    /// @param damaged provides the number of corrupt rows that were read
+    /// @param freeBytes provides the free space of the file system
+    /// @param reserveBytes provides the free space below which writes are refused
     public void bindDisk(LongSupplier damaged, LongSupplier freeBytes, LongSupplier reserveBytes) {
         bindings.counter(
-                "murmur.storage.damaged", "Rows of objects and index that were met and could not be trusted", damaged);
+                "murmur.storage.damaged", "Corrupt object and index rows found by reads and writes", damaged);
         bindings.bytes("murmur.disk.free", "Free bytes of the file system of the data directory", freeBytes);
         bindings.bytes("murmur.disk.reserve", "Free bytes below which writes are refused", reserveBytes);
     }
@@ -420,7 +424,7 @@ public final class NodeMetrics implements AutoCloseable {
         return value::getAsLong;
     }
 
-    /// The page in the text format of Prometheus, version 0.0.4.
+    /// Returns all metrics in the Prometheus text format, version 0.0.4.
     public synchronized String page() {
         RaftMetrics groups = raft;
         if (groups != null) {
@@ -435,7 +439,7 @@ public final class NodeMetrics implements AutoCloseable {
         registry.close();
     }
 
-    /// A figure of the scrub of `raft` partitions; zero while there are none.
+    /// Returns a statistic of the scrub of `raft` and `paxos` rows, or 0 while there are no such namespaces.
     private static double ofLed(Supplier<@Nullable RowScrub> led, ToDoubleFunction<RowScrub> figure) {
         RowScrub rows = led.get();
         return rows == null ? 0 : figure.applyAsDouble(rows);

@@ -4,17 +4,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
-/// Metrics of the node itself, and of the other nodes as it sees them.
+/// The suppliers for the metrics that describe this node and its view of the cluster.
 ///
-/// @param ready whether it serves
-/// @param peers number of other members
-/// @param peersReachable number of those that are reachable
-/// @param partitionMapEpoch epoch of its partition map; 0 if it has none
-/// @param partitionsShort partitions with fewer available replicas than writes need
-/// @param partitionsWithLostReplica partitions with a replica on a node that was declared lost
-/// @param keys keys with a visible value in all partitions with a replica on this node
-/// @param keysFirst those in partitions whose first replica it is
-/// @param clockLeadSeconds how far its clock is ahead of those of its peers; negative if it is behind
+/// @param ready whether the node serves requests
+/// @param peers the number of other members
+/// @param peersReachable the number of other members that are reachable
+/// @param partitionMapEpoch the epoch of the node's partition map; 0 if it has none
+/// @param partitionsShort the number of partitions with fewer available replicas than a write needs
+/// @param partitionsWithLostReplica the number of partitions with a replica on a node that was declared lost
+/// @param keys the number of keys with a visible value in all partitions that have a replica on this node
+/// @param keysFirst the number of those keys whose first replica is on this node
+/// @param clockLeadSeconds how far the node's clock is ahead of its peers' clocks; negative if it is behind
 public record NodeSource(
         BooleanSupplier ready,
         LongSupplier peers,

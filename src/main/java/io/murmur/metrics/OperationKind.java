@@ -2,7 +2,7 @@ package io.murmur.metrics;
 
 import io.murmur.leaderless.operation.message.ClientOperation;
 
-/// The kinds of operations, used as values of the tag `kind`.
+/// The kinds of client operations, which are the values of the metric label `kind`.
 public enum OperationKind {
     GET("get", false),
     PUT("put", true),

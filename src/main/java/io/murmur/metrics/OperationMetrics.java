@@ -15,13 +15,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
-/// Durations of client operations by kind and result. Thread-safe; recording allocates nothing.
+/// Records the durations of client operations by kind and result. Thread-safe; recording allocates no memory.
 ///
-/// Timers of successful results exist from the start. Those of failures are created when one occurs, since most never
-/// do, and the page stays short. Counters of failures exist from the start, so that a rate shows the first one.
+/// The timers for successful operations are registered at startup. The timer for a kind of failure is registered when
+/// that failure first occurs, because most kinds never occur and would only make `/metrics` longer. The failure
+/// counters are registered at startup, so that Prometheus's `rate` detects the first failure.
 public final class OperationMetrics {
 
-    /// Upper bounds of all histograms: three for each power of ten, up to the longest timeout of a client.
+    /// The upper bounds of the buckets of all histograms. There are three for each power of ten, up to the longest
+    /// client timeout.
     static final Duration[] BOUNDS = {
         Duration.ofNanos(100_000),
         Duration.ofNanos(200_000),
@@ -60,13 +62,13 @@ public final class OperationMetrics {
             failures.put(failure, counter);
         }
         Gauge.builder("murmur.operations.in.flight", inFlight, LongAdder::sum)
-                .description("Operations of clients under way")
+                .description("Client operations in progress")
                 .register(registry);
     }
 
     private Timer timer(OperationKind kind, String result) {
         return Timer.builder("murmur.operation")
-                .description("Operations of clients, from the server's hand-in to the answer")
+                .description("Duration of client operations, from submission to the reply")
                 .tag("kind", kind.text())
                 .tag("result", result)
                 .serviceLevelObjectives(BOUNDS)
@@ -77,12 +79,12 @@ public final class OperationMetrics {
         return failure.name().toLowerCase(Locale.ROOT);
     }
 
-    /// An operation has begun.
+    /// Records that an operation has started.
     public void begin() {
         inFlight.increment();
     }
 
-    /// An operation has ended.
+    /// Records that an operation has finished.
     public void end(OperationKind kind, Outcome outcome, long nanosTaken) {
         inFlight.decrement();
         if (outcome instanceof Outcome.Failed(Failure failure)) {
@@ -99,7 +101,8 @@ public final class OperationMetrics {
         return known != null ? known : timers.computeIfAbsent(result, missing -> timer(kind, missing));
     }
 
-    /// All failures because of the type of a key have the same result, whatever the command.
+    /// Returns the label `result` for a failure. All failures in which the command does not fit the key's value share
+    /// the label `not_applicable`.
     private static String resultOf(Failure failure) {
         return switch (failure) {
             case NO_SUCH_KEY, NOT_A_NUMBER, OUT_OF_RANGE, WRONG_TYPE, TOO_MANY_ELEMENTS -> "not_applicable";
@@ -107,22 +110,22 @@ public final class OperationMetrics {
         };
     }
 
-    /// The map contains every constant from the start.
+    /// Looks up a key in a map that the constructor has filled for every enum constant.
     private static <K, V> V of(Map<K, V> map, K key) {
         return Objects.requireNonNull(map.get(key));
     }
 
-    /// Number of running operations.
+    /// Returns the number of operations in progress.
     public long inFlight() {
         return inFlight.sum();
     }
 
-    /// Successful reads since the start.
+    /// Returns the number of successful reads since the node started.
     long reads() {
         return succeededWhere(false);
     }
 
-    /// Successful writes since the start.
+    /// Returns the number of successful writes since the node started.
     long writes() {
         return succeededWhere(true);
     }

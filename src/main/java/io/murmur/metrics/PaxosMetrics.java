@@ -5,7 +5,7 @@ import io.murmur.shard.paxos.PaxosStatistics;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 
-/// The metrics of `paxos` namespaces, added up over all of them.
+/// Registers the metrics of `paxos` namespaces. Each metric is a sum over all these namespaces.
 final class PaxosMetrics {
 
     private PaxosMetrics() {}
@@ -16,7 +16,7 @@ final class PaxosMetrics {
         }
         bindings.gauge(
                 "murmur.paxos.groups.without.majority",
-                "Paxos groups with too few replicas that are reachable and have room for a write",
+                "Paxos groups with too few reachable replicas that have disk space",
                 () -> statistics.view().withoutMajority().size());
         bindings.gauge(
                 "murmur.paxos.replicas.catching.up",

@@ -17,17 +17,19 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 
-/// The metrics of `raft` namespaces. They have labels for namespaces and nodes, but never for groups. Thread-safe.
+/// Registers the metrics of `raft` namespaces. The metrics have labels for namespaces and nodes, but never for single
+/// Raft groups. Thread-safe.
 final class RaftMetrics {
 
-    /// Prometheus on Kubernetes has a label `namespace` of its own.
+    /// The label for the namespace. It is not called `namespace`, because Prometheus on Kubernetes already uses that
+    /// label.
     private static final String NAMESPACE = "raft_namespace";
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final MeterRegistry registry;
     private final RaftStatistics statistics;
     private final List<Meter> labelled = new ArrayList<>();
-    /// The followers of each namespace for which meters are registered.
+    /// The namespaces for which meters are registered, each with its followers.
     private Map<String, Set<String>> registered = Map.of();
     private volatile Map<String, RaftFigures> shown = Map.of();
 
@@ -37,7 +39,7 @@ final class RaftMetrics {
         bindings.bytes("murmur.raft.log", "Size of the Raft log on disk", statistics::logBytes);
         bindings.gauge(
                 "murmur.raft.paused",
-                "1 while the replicas of this node take no part because its disk is full or corrupt, else 0",
+                "1 while a full or corrupt disk pauses the replicas on this node, else 0",
                 () -> statistics.view().isPaused() ? 1 : 0);
         Timer syncs = Timer.builder("murmur.raft.log.sync")
                 .description("Time to write one record of the Raft log and sync it")
@@ -46,8 +48,8 @@ final class RaftMetrics {
         statistics.listenToSyncs(nanos -> syncs.record(nanos, TimeUnit.NANOSECONDS));
     }
 
-    /// Takes the newest figures, and registers the meters again if namespaces or followers have changed. Call it
-    /// before each scrape.
+    /// Fetches the latest statistics, and registers the meters again if the namespaces or followers have changed.
+    /// Must be called before each scrape.
     synchronized void refresh() {
         shown = statistics.view().namespaces();
         Map<String, Set<String>> wanted = new TreeMap<>();
@@ -78,7 +80,7 @@ final class RaftMetrics {
         gauge(
                 series,
                 "murmur.raft.groups.without.majority",
-                "Groups with too few replicas that are reachable and have room for a write",
+                "Groups with too few reachable replicas that have disk space",
                 RaftFigures::withoutMajority);
         gauge(
                 series,

@@ -1,6 +1,7 @@
 package io.murmur.metrics;
 
-/// The rate of a counter, averaged over the last samples. With one sample a second, that is ten seconds. Thread-safe.
+/// Computes the average rate of a counter over its most recent samples. With one sample per second, the window is ten
+/// seconds. Thread-safe.
 final class RateWindow {
 
     private static final int SAMPLES = 11;
@@ -10,18 +11,19 @@ final class RateWindow {
     private final long[] values = new long[SAMPLES];
     private int taken;
 
-    /// Adds a sample, which replaces the oldest one.
+    /// Adds a sample. If the window is full, the sample replaces the oldest one.
     ///
-    /// @param nowNanos monotonic nanoseconds
+    /// @param nowNanos the current monotonic time
     synchronized void sample(long nowNanos, long value) {
         int slot = taken % SAMPLES;
         nanos[slot] = nowNanos;
         values[slot] = value;
-        // Counts to twice the number of slots, then stays in the upper half: all slots are filled.
+        // To avoid overflow, the count wraps from `2 * SAMPLES` back to `SAMPLES`. A count of at least `SAMPLES`
+        // means that all slots are filled.
         taken = taken == 2 * SAMPLES - 1 ? SAMPLES : taken + 1;
     }
 
-    /// 0 until there are two samples with different times.
+    /// Returns the average growth per second, or 0 until there are two samples with different times.
     synchronized double perSecond() {
         if (taken < 2) {
             return 0;

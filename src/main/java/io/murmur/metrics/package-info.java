@@ -1,9 +1,12 @@
-/// What a node counts and measures, as numbers with names: the only room that knows Micrometer.
+/// Publishes the counters and measurements of a node as named metrics. This is the only package that depends on
+/// Micrometer.
 ///
-/// Entry: [io.murmur.metrics.NodeMetrics], the registry of one node, and [io.murmur.metrics.MeasuredOperations], which
-/// times what the servers hand in. The parts of a node count for themselves, without knowing this room; it reads their
-/// statistics. Every metric is described in `src/docs/metrics.md`; a test compares. No thread of its own: what needs
-/// time is given it.
+/// Start reading at [io.murmur.metrics.NodeMetrics], the registry of one node, and
+/// [io.murmur.metrics.MeasuredOperations], which times the operations that the servers submit. The other packages
+/// keep their own statistics and do not depend on this package, which only reads them.
+///
+/// This package starts no threads: the node calls it periodically and passes the time. Every metric is documented in
+/// `src/docs/metrics.md`, and a test checks that the page matches the code.
 @NullMarked
 package io.murmur.metrics;
 

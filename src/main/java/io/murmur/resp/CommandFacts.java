@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/// The facts about one command, served or not: one row of `commands.txt`.
+/// The metadata of one command, from its row in `commands.txt`. Unsupported commands have a row too.
 ///
-/// @param name in capitals; a subcommand is called by its container's name, a space and its own name
-/// @param arity number of arguments including the name; a negative number means "at least so many"
-/// @param flags as `COMMAND` shows them
-/// @param categories those of `ACL CAT` that it belongs to, without `@`
-/// @param group chapter of the commands page
-/// @param summary what it does, in one sentence; empty unless served
-/// @param meaning what differs from Redis; for a command that is not served everywhere: why, and what to use
-///     instead
+/// @param name the name in upper case. The name of a subcommand includes its container, as in `CLIENT LIST`.
+/// @param arity the number of arguments, including the name; a negative number `-n` means at least `n`
+/// @param flags the flags that `COMMAND` reports
+/// @param categories the ACL categories of the command, without `@`
+/// @param group the section of `src/docs/commands.md` that lists the command
+/// @param summary what the command does, in one sentence; empty if it is unsupported
+/// @param meaning how the command differs from Redis. If some or all namespaces do not support the command, this text
+///     says why, and what to use instead.
 public record CommandFacts(
         String name,
         int arity,
@@ -26,7 +26,7 @@ public record CommandFacts(
         String summary,
         String meaning) {
 
-    /// All categories, in the order of Redis.
+    /// All ACL categories, in the order in which Redis lists them.
     public static final List<String> CATEGORIES = List.of(
             "keyspace",
             "read",
@@ -59,13 +59,14 @@ public record CommandFacts(
             case PLANNED, NEVER, PROBED -> !meaning.isEmpty();
         };
         if (!name.equals(name.toUpperCase(Locale.ROOT)) || name.isBlank() || arity == 0 || !explains) {
-            throw new IllegalArgumentException("the facts of \"" + name + "\" are not complete");
+            throw new IllegalArgumentException("the definition of the command \"" + name + "\" is incomplete");
         }
     }
 
-    /// The categories that follow from a row of the table.
+    /// Derives the ACL categories of a command from its row.
     ///
-    /// @param named categories in the row, with `@`; they take the place of the one of its group
+    /// @param named the categories that the row lists explicitly, with `@`. They replace the category that follows
+    ///     from `group`.
     static List<String> categoriesOf(List<String> flags, List<String> named, String group) {
         List<String> found = new ArrayList<>(flags);
         named.forEach(category -> found.add(category.substring(1)));
@@ -92,12 +93,12 @@ public record CommandFacts(
         return CATEGORIES.stream().filter(found::contains).toList();
     }
 
-    /// Whether it is served, be it in some namespaces only.
+    /// Returns whether the command is supported in at least some namespaces.
     public boolean isServed() {
         return state == CommandState.SERVED || state == CommandState.RAFT;
     }
 
-    /// Whether clients may send it before they have logged in, and whatever they may do.
+    /// Returns whether any client may send the command, even before logging in and regardless of its permissions.
     public boolean isForEveryone() {
         return flags.contains("no_auth");
     }
@@ -106,17 +107,19 @@ public record CommandFacts(
         return name.indexOf(' ') > 0;
     }
 
-    /// The name as `COMMAND` shows it: in lower case, a subcommand after a bar.
+    /// Returns the name as `COMMAND` reports it: in lower case, with a `|` before a subcommand.
     public String shownName() {
         return name.toLowerCase(Locale.ROOT).replace(' ', '|');
     }
 
-    /// Whether `size` arguments, the name included, are a valid number for this command.
+    /// Returns whether `size` is a valid number of arguments for this command, including the name.
     public boolean accepts(int size) {
         return arity > 0 ? size == arity : size >= -arity;
     }
 
-    /// What `request` does with the key at `index` of those that [KeyPositions#in] returns.
+    /// Returns how `request` uses one of its keys.
+    ///
+    /// @param index the index of the key in the list that [KeyPositions#in] returns
     public KeyPositions.Use useOfKey(int index, Request request) {
         if (name.equals("SET") && IntStream.range(3, request.size()).anyMatch(at -> request.is(at, "GET"))) {
             return KeyPositions.Use.BOTH;
@@ -132,20 +135,22 @@ public record CommandFacts(
         return at == bitfield.size();
     }
 
-    /// The error reply for a command that is not served; for one in state `raft`, with keys of other namespaces.
+    /// Returns the error reply for an unsupported command. For a command in the state [CommandState#RAFT], returns
+    /// the error for using it on keys of other namespaces.
     public Reply refusal() {
         return switch (state) {
             case SERVED -> throw new IllegalStateException(name + " is served");
             case RAFT -> notSupported(" needs keys of a namespace with protocol = raft: ");
-            case PLANNED -> notSupported(" is not served, not yet: ");
-            case NEVER -> notSupported(" is not served, never: ");
+            case PLANNED -> notSupported(" is not supported yet: ");
+            case NEVER -> notSupported(" is not supported: ");
             case PROBED ->
                 Reply.error("unknown " + (isSubcommand() ? "subcommand" : "command") + " '"
-                        + name.substring(name.indexOf(' ') + 1) + "'. " + name + " is not served: " + meaning + ".");
+                        + name.substring(name.indexOf(' ') + 1) + "'. " + name + " is not supported: " + meaning + ".");
         };
     }
 
-    /// Many libraries search an error for "unknown command" before they fall back to other commands.
+    /// Creates a `NOTSUPPORTED` error. For a command that no namespace supports, the message includes the words
+    /// "unknown command", because many client libraries look for them before they fall back to other commands.
     private Reply notSupported(String when) {
         return new Reply.Failure(
                 "NOTSUPPORTED", name + when + meaning + (isServed() ? "." : ". Treat it as an unknown command."));

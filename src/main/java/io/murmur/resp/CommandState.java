@@ -2,17 +2,20 @@ package io.murmur.resp;
 
 import java.util.Locale;
 
-/// Whether Murmur serves a command.
+/// Whether Murmur supports a command. This is the column `state` of `commands.txt`.
 public enum CommandState {
+    /// The command is supported.
     SERVED,
-    /// Served in `raft` namespaces only, since it needs somebody who decides the order of commands.
+    /// The command is not supported for leaderless keys, because it needs a protocol that puts all commands on a key
+    /// in one order.
     RAFT,
-    /// Not served yet.
+    /// The command is not supported yet.
     PLANNED,
-    /// Never served, because it cannot keep its meaning in Murmur. Its row says why, and what to use instead.
+    /// The command will never be supported, because it cannot keep its meaning in Murmur. Its row says why, and what
+    /// to use instead.
     NEVER,
-    /// Not served, and libraries send it to find out whether a server has it. They expect the error of a Redis that
-    /// lacks it.
+    /// The command is not supported, and client libraries send it to probe whether the server has it. They expect the
+    /// error that a Redis without this command returns.
     PROBED;
 
     static CommandState parse(String text) {
@@ -21,7 +24,7 @@ public enum CommandState {
                 return state;
             }
         }
-        throw new IllegalArgumentException("\"" + text + "\" is no state");
+        throw new IllegalArgumentException("\"" + text + "\" is not a command state");
     }
 
     @Override

@@ -9,10 +9,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// The facts about every command that Murmur serves or refuses by name, in the order of `commands.txt`. Immutable.
+/// The parsed contents of `commands.txt`: the [CommandFacts] of every command that Murmur knows, whether or not it is
+/// supported, in the order of the file. Immutable.
 public final class CommandTable {
 
-    /// The name of the file, among the resources of this package.
+    /// The name of the file, which is a resource of this package.
     public static final String RESOURCE = "commands.txt";
 
     private static final String SEPARATOR = " | ";
@@ -43,7 +44,8 @@ public final class CommandTable {
 
     /// Parses the text of [#RESOURCE].
     ///
-    /// @throws IllegalArgumentException for an invalid or repeated row; the message names the row
+    /// @throws IllegalArgumentException if a row is invalid or a command appears twice; the message identifies the
+    ///     row
     public static CommandTable parse(String text) {
         List<CommandFacts> all = new ArrayList<>();
         for (String row : text.split("\n", -1)) {
@@ -61,7 +63,7 @@ public final class CommandTable {
         }
         if (cells.size() != COLUMNS) {
             throw new IllegalArgumentException(
-                    "a row has " + COLUMNS + " columns between \"" + SEPARATOR + "\": " + row);
+                    "a row must have " + COLUMNS + " columns, separated by \"" + SEPARATOR + "\": " + row);
         }
         List<String> flags = new ArrayList<>(words(cells.get(2)));
         List<String> named = flags.stream().filter(word -> word.startsWith("@")).toList();
@@ -86,13 +88,15 @@ public final class CommandTable {
         return cell.isEmpty() ? List.of() : Arrays.asList(cell.split(" ", -1));
     }
 
-    /// Numbers, then the uses of the keys if they do not follow from the flags.
+    /// Parses the column that describes the keys. It has the key positions, followed by the use of each key unless
+    /// the uses follow from the flags.
     private static KeyPositions positions(List<String> words, List<String> flags) {
         int fixed = isNumber(words, 0) ? 3 : 0;
         boolean hasFurther = isNumber(words, fixed + 1);
         int numbers = fixed + (hasFurther ? 2 : 0);
         if (numbers == 0 || words.size() < numbers) {
-            throw new IllegalArgumentException("key positions are three numbers, or where the number of keys stands");
+            throw new IllegalArgumentException(
+            "key positions must be three numbers, or say which argument has the number of keys");
         }
         List<KeyPositions.Use> uses = new ArrayList<>();
         for (String word : words.subList(numbers, words.size())) {
@@ -123,29 +127,29 @@ public final class CommandTable {
         return all;
     }
 
-    /// The commands, served or not, without subcommands.
+    /// Returns all commands except subcommands, whether or not they are supported.
     public List<CommandFacts> commands() {
         return all.stream().filter(facts -> !facts.isSubcommand()).toList();
     }
 
-    /// The subcommands of `container`, served or not.
+    /// Returns the subcommands of `container`, whether or not they are supported.
     public List<CommandFacts> under(CommandFacts container) {
         return all.stream()
                 .filter(facts -> facts.name().startsWith(container.name() + " "))
                 .toList();
     }
 
-    /// Whether the command has subcommands.
+    /// Returns whether the command has subcommands.
     public boolean isContainer(CommandFacts facts) {
         return containers.contains(facts.name());
     }
 
-    /// The served commands, without subcommands.
+    /// Returns the supported commands, except subcommands.
     public List<CommandFacts> served() {
         return commands().stream().filter(CommandFacts::isServed).toList();
     }
 
-    /// The served subcommands of `container`.
+    /// Returns the supported subcommands of `container`.
     public List<CommandFacts> servedUnder(CommandFacts container) {
         return under(container).stream().filter(CommandFacts::isServed).toList();
     }
@@ -158,7 +162,7 @@ public final class CommandTable {
         return byName.get(name);
     }
 
-    /// The subcommand a request names with its first two arguments, or null.
+    /// Returns the subcommand that the first two arguments of a request name, or null if there is none.
     public @Nullable CommandFacts findSubcommand(Request request) {
         return request.size() < CONTAINER_ARGUMENTS_MAX ? null : byName.get(request.text(0) + " " + request.text(1));
     }

@@ -1,23 +1,24 @@
 package io.murmur.resp;
 
-/// What [RequestDecoder] found in a chunk of bytes.
+/// The result of one call of [RequestDecoder#next].
 public sealed interface Decoded {
 
-    /// The chunk is used up. More bytes are needed for the next complete request.
+    /// The decoder has consumed the whole chunk, and needs more bytes to complete the next request.
     record Incomplete() implements Decoded {
         static final Incomplete INSTANCE = new Incomplete();
     }
 
-    /// A large argument is announced, and not yet read: [RequestDecoder#accept] or [RequestDecoder#refuse] it.
+    /// The decoder has read the length of a large argument, but not its bytes. The caller must call
+    /// [RequestDecoder#accept] or [RequestDecoder#refuse].
     record Announced(int bytes) implements Decoded {}
 
-    /// A whole request.
+    /// A complete request.
     record Complete(Request request) implements Decoded {}
 
-    /// A complete request that was refused and has been skipped. The connection answers with the error and goes on.
+    /// A request that was rejected and skipped to its end. The connection replies with the error and stays open.
     record Skipped(Reply.Failure refusal) implements Decoded {}
 
-    /// The bytes are not valid RESP. The connection answers with an error and closes, because the start of the next
-    /// request cannot be found.
+    /// The bytes are not valid RESP. The connection replies with an error and then closes, because the start of the
+    /// next request cannot be found.
     record Garbage(String sentence) implements Decoded {}
 }

@@ -3,30 +3,32 @@ package io.murmur.resp;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
 
-/// A glob-style pattern of Redis: `*`, `?`, `[a-z]`, `[^a]`, and `\` to escape a character. Immutable.
+/// A glob-style pattern as in Redis: `*`, `?`, `[a-z]`, `[^a]`, and `\` to escape a character. Immutable.
 ///
-/// Matching takes at most (length of pattern) x (length of text) steps, whatever the pattern.
+/// For any pattern, matching takes at most (length of the pattern) x (length of the text) steps.
 public final class GlobPattern {
 
     private static final int STEPS_PER_REPORT = 1 << 10;
 
     private final byte[] pattern;
 
-    /// Keeps `pattern` without a copy: the caller must not change it afterwards.
+    /// Uses `pattern` without copying it. The caller must not change the array afterwards.
     public GlobPattern(byte[] pattern) {
         this.pattern = pattern;
     }
 
-    /// Whether the pattern matches all of `text`.
+    /// Returns whether the pattern matches all of `text`.
     public boolean matches(byte[] text) {
         return matches(text, _ -> {});
     }
 
-    /// The same for a pattern that may be expensive.
+    /// Returns whether the pattern matches all of `text`, and lets the caller limit the work.
     ///
-    /// Only the last `*` is retried: an earlier one has already matched the shortest text that works.
+    /// After a mismatch, the algorithm backtracks only to the last `*`. Every earlier `*` has already matched the
+    /// shortest text that works.
     ///
-    /// @param work is told the steps of a long match while it goes on, and may end it with an exception
+    /// @param work receives the number of steps periodically during a long match, and may abort the match by throwing
+    ///     an exception
     public boolean matches(byte[] text, LongConsumer work) {
         long steps = 0;
         int at = 0;
@@ -62,7 +64,7 @@ public final class GlobPattern {
         return at == pattern.length;
     }
 
-    /// What all texts begin with that match.
+    /// Returns the literal prefix of the pattern. Every matching text begins with it.
     public byte[] prefix() {
         int end = 0;
         while (end < pattern.length && "*?[\\".indexOf(pattern[end]) < 0) {
@@ -88,8 +90,8 @@ public final class GlobPattern {
         };
     }
 
-    /// The position after the character class that begins at `at`. An unclosed class reaches to the end of the
-    /// pattern.
+    /// Returns the position after the character class that begins at `at`. An unclosed class extends to the end of
+    /// the pattern.
     private int classEnd(int at) {
         int next = at + 1;
         while (next < pattern.length && pattern[next] != ']') {

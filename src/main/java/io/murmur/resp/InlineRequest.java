@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Splits a line typed by a person (telnet, netcat) into arguments, with the quoting of Redis: `"a\r\x00"`,
-/// `'it\'s'`.
+/// Splits an inline command into arguments. An inline command is a plain line, such as a person types into telnet or
+/// netcat. Quoting works as in Redis: `"a\r\x00"` and `'it\'s'`.
 final class InlineRequest {
 
     private static final String BLANKS = " \t\0\013\f\r\n";
@@ -23,8 +23,8 @@ final class InlineRequest {
         this.end = end;
     }
 
-    /// The arguments of the first `length` bytes of `line`; none for a blank line; null when a quote is not
-    /// closed or is followed by something other than a blank.
+    /// Returns the arguments in the first `length` bytes of `line`. A blank line has no arguments. Returns null if a
+    /// quote is not closed, or if a closing quote is followed by something other than whitespace.
     static byte @Nullable [][] split(byte[] line, int length) {
         return new InlineRequest(line, length).words();
     }

@@ -5,31 +5,33 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Where the keys of a command stand among its arguments, counted as `COMMAND` counts them: the name is 0.
+/// Describes which arguments of a command are keys. Positions are counted as in the reply to `COMMAND`: the command
+/// name is at position 0.
 ///
-/// @param first position of the first key; 0 if the command has no keys at fixed positions
-/// @param last position of the last key; negative numbers count from the end, -1 is the last argument
-/// @param step distance from one key to the next
-/// @param further how keys are found that have no fixed positions
-/// @param furtherAt the position from which on they are looked for
-/// @param uses what the command does with the first key, the second and so on; the last one holds for all others
+/// @param first the position of the first key; 0 if the command has no keys at fixed positions
+/// @param last the position of the last key; a negative number counts from the end, so -1 is the last argument
+/// @param step the distance from one key to the next
+/// @param further how to find the keys that have no fixed positions
+/// @param furtherAt the position at which the search for those keys starts
+/// @param uses how the command uses its first key, its second key and so on. The last entry applies to all remaining
+///     keys.
 public record KeyPositions(int first, int last, int step, Further further, int furtherAt, List<Use> uses) {
-    /// Keys whose positions depend on other arguments.
+    /// The ways to find keys whose positions depend on other arguments.
     public enum Further {
         NONE,
-        /// As many as a number before them says, at least one.
+        /// An argument gives the number of keys that follow it. The number must be at least 1.
         COUNTED,
-        /// The same for scripts, which may have none.
+        /// Like [#COUNTED], but the number may be 0. Scripts declare their keys this way.
         DECLARED,
-        /// The first half of what follows `STREAMS`.
+        /// The keys are the first half of the arguments after `STREAMS`.
         STREAMS,
-        /// What follows `STORE` or `STOREDIST`.
+        /// The key is the argument after `STORE` or `STOREDIST`.
         STORE
     }
 
-    /// What a command does with a key, as far as a user needs permission for it.
+    /// How a command uses a key, which determines the permission that a user needs.
     public enum Use {
-        /// Tells something of the key, but not what it holds. Any permission for the key will do.
+        /// The command reveals something about the key, but not its value. Any permission for the key is sufficient.
         LOOK(false, false),
         READ(true, false),
         WRITE(false, true),
@@ -58,26 +60,28 @@ public record KeyPositions(int first, int last, int step, Further further, int f
         uses = List.copyOf(uses);
 
         if (first < 0 || (first == 0) != (step == 0) || (first > 0 && last >= 0 && last < first)) {
-            throw new IllegalArgumentException("keys cannot stand at " + first + " " + last + " " + step);
+            throw new IllegalArgumentException("invalid key positions: " + first + " " + last + " " + step);
         }
         if ((further == Further.NONE) != (furtherAt <= 0)) {
-            throw new IllegalArgumentException("keys cannot be looked for at " + furtherAt);
+            throw new IllegalArgumentException("invalid start position for further keys: " + furtherAt);
         }
     }
 
-    /// What the command does with the key at `index` of those that [#in] returns, regardless of options.
+    /// Returns how the command uses a key, regardless of its options.
+    ///
+    /// @param index the index of the key in the list that [#in] returns
     Use useOf(int index) {
         return uses.get(Math.min(index, uses.size() - 1));
     }
 
-    /// Whether the command can have keys.
+    /// Returns whether the command can have keys.
     public boolean hasAny() {
         return first > 0 || furtherAt > 0;
     }
 
-    /// The positions of the keys in `request`.
+    /// Returns the positions of the keys in `request`.
     ///
-    /// @throws MalformedBytes when the request has fewer keys than it says
+    /// @throws MalformedBytes if the request has fewer keys than it declares
     public List<Integer> in(Request request) {
         int to = last >= 0 ? Math.min(last, request.size() - 1) : request.size() + last;
         List<Integer> positions = new ArrayList<>();
@@ -105,7 +109,7 @@ public record KeyPositions(int first, int last, int step, Further further, int f
     private void addStreams(Request request, List<Integer> positions) {
         int at = furtherAt;
         while (at < request.size() && !request.is(at, "STREAMS")) {
-            // A group or consumer may have any name.
+            // Skip the names of the group and the consumer, because either could be `STREAMS`.
             at += request.is(at, "GROUP") ? 3 : 1;
         }
         int behind = request.size() - 1 - at;
@@ -125,7 +129,7 @@ public record KeyPositions(int first, int last, int step, Further further, int f
         }
     }
 
-    /// Whether some keys have no fixed positions.
+    /// Returns whether some keys have no fixed positions.
     public boolean areMovable() {
         return further != Further.NONE;
     }

@@ -3,11 +3,11 @@ package io.murmur.resp;
 import io.murmur.bytes.MalformedBytes;
 import java.util.function.LongConsumer;
 
-/// Limits the work of a [GlobPattern] on one page of names, which the thread of a connection does without a pause.
-/// Mutable.
+/// Limits the total work of matching a [GlobPattern] against one page of names. The limit is needed because the
+/// matching blocks the connection's thread. An instance accumulates steps, so use a new one for each page.
 public final class MatchLimit implements LongConsumer {
 
-    /// About two seconds.
+    /// The maximum number of matching steps, which take about two seconds.
     private static final long STEPS_MAX = 500_000_000;
 
     private long steps;

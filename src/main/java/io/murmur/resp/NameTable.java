@@ -3,12 +3,13 @@ package io.murmur.resp;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/// A map from ASCII names to values that ignores case and looks names up in raw bytes, without allocation.
+/// A case-insensitive map from ASCII names to values. It looks up a name given as raw bytes, without allocating
+/// memory.
 ///
-/// An open-addressing hash table of fixed size, at most half full. It is filled once and can then be read by any
-/// thread.
+/// This is an open-addressing hash table of fixed size that is at most half full. After it has been filled, any
+/// thread may read it.
 ///
-/// @param <T> type of the values
+/// @param <T> the type of the values
 public final class NameTable<T> {
 
     private final byte[][] names;
@@ -16,7 +17,7 @@ public final class NameTable<T> {
     private final int mask;
     private int size;
 
-    /// An empty table with room for `capacity` names.
+    /// Creates an empty table that can hold `capacity` names.
     public NameTable(int capacity) {
         int slots = Integer.highestOneBit(Math.max(4, capacity)) * 4;
         this.names = new byte[slots][];
@@ -24,21 +25,21 @@ public final class NameTable<T> {
         this.mask = slots - 1;
     }
 
-    /// Adds a name.
+    /// Adds a name with its value.
     ///
-    /// @throws IllegalArgumentException when the name exists already, or the table is full
+    /// @throws IllegalArgumentException if the name already exists or the table is full
     public void put(String name, T value) {
         byte[] bytes = name.getBytes(StandardCharsets.US_ASCII);
         int at = find(bytes);
         if (values[at] != null || size > mask / 2) {
-            throw new IllegalArgumentException("the name \"" + name + "\" is there already, or one too many");
+            throw new IllegalArgumentException("the name \"" + name + "\" already exists, or the table is full");
         }
         names[at] = bytes;
         values[at] = value;
         size++;
     }
 
-    /// The value of `name`, or null.
+    /// Returns the value for `name`, or null if there is none.
     @SuppressWarnings("unchecked") // Only put() writes, and it writes values of type T.
     public @Nullable T get(byte[] name) {
         return (T) values[find(name)];
@@ -56,7 +57,7 @@ public final class NameTable<T> {
         return at;
     }
 
-    /// Whether `bytes` spell `word`, ignoring case.
+    /// Returns whether `bytes` equals `word`, ignoring case.
     public static boolean matches(byte[] bytes, String word) {
         if (bytes.length != word.length()) {
             return false;

@@ -5,16 +5,16 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/// Parses doubles as clients write them. NaN is none, and there is only one zero.
+/// Parses the floating-point numbers that clients send. NaN is rejected, and negative zero becomes zero.
 public final class Reals {
-    /// Longer than any valid number.
+    /// The maximum length of a number as text, which is more than any valid number needs.
     private static final int TEXT_MAX = 400;
 
     private Reals() {}
 
-    /// Parses a number.
+    /// Parses a number, which may be infinite.
     ///
-    /// @throws MalformedBytes with the message `complaint` when it is invalid
+    /// @throws MalformedBytes with the message `complaint` if the text is not a valid number
     public static double parse(byte[] text, String complaint) {
         String number = new String(text, StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
         double real = switch (number) {
@@ -28,7 +28,8 @@ public final class Reals {
         return real + 0.0;
     }
 
-    /// NaN if the text is not a number, too large, or so small that it would become 0.
+    /// Parses a finite number. Returns NaN if the text is not a number, is too large, or is so small that it would be
+    /// rounded to 0.
     private static double finite(String number) {
         if (number.length() > TEXT_MAX) {
             return Double.NaN;

@@ -2,7 +2,7 @@ package io.murmur.resp;
 
 import java.util.List;
 
-/// Replies that many commands give, as constants.
+/// Constants for common replies, and an estimate of the size of a reply.
 public final class Replies {
 
     public static final Reply OK = new Reply.Simple("OK");
@@ -12,14 +12,14 @@ public final class Replies {
     public static final Reply EMPTY = new Reply.Listing(List.of());
     public static final Reply ZERO = new Reply.Whole(0);
     public static final Reply DATABASES_OFF = Reply.error(
-            "DB index is out of range: this cluster has one database, 0, until its operator switches the others on"
-                    + " (murmur databases)");
+            "DB index is out of range: this cluster has only database 0 until its operator switches the others on"
+            + " (murmur databases)");
 
     private static final int SMALL = 32;
 
     private Replies() {}
 
-    /// About how many bytes a reply takes, in memory and in a message.
+    /// Returns the approximate number of bytes that a reply takes, in memory or in a message.
     public static long weightOf(Reply reply) {
         return switch (reply) {
             case Reply.Bulk bulk -> SMALL + (long) bulk.bytes().length;
@@ -41,7 +41,7 @@ public final class Replies {
         return weight;
     }
 
-    /// A character beyond ASCII has up to three bytes.
+    /// Estimates the size of a string. A non-ASCII character takes up to three bytes.
     private static long weightOf(String text) {
         long weight = SMALL;
         for (int i = 0; i < text.length(); i++) {

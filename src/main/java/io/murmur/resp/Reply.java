@@ -6,7 +6,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// The reply to one command. RESP3 has a distinct form for each case; in RESP2 some look alike (see [ReplyEncoder]).
+/// The reply to one command. Each case has its own type in RESP3. In RESP2, some cases share a type (see
+/// [ReplyEncoder]).
 public sealed interface Reply {
 
     /// An integer.
@@ -15,12 +16,12 @@ public sealed interface Reply {
     /// A double, which may be infinite. In RESP2 it is sent as a bulk string.
     record Real(double value) implements Reply {
 
-        /// Redis writes integers up to this size with all their digits.
+        /// The magnitude up to which Redis writes a whole number with all its digits.
         private static final double WHOLE_MAX = 0x1p62;
         private static final int ZEROS_BEHIND_MAX = 7;
         private static final int ZEROS_BEFORE_MAX = 4;
 
-        /// The text that Redis writes for this number: the shortest that parses back to the same double.
+        /// Formats this number as Redis does, with the shortest text that parses back to the same double.
         public String text() {
             if (Double.isInfinite(value)) {
                 return value > 0 ? "inf" : "-inf";
@@ -50,25 +51,26 @@ public sealed interface Reply {
 
     /// An error.
     ///
-    /// @param code first word of the error, in capitals, for programs
-    /// @param sentence the rest of the error, for people
+    /// @param code the first word of the error, in upper case, which programs check
+    /// @param sentence the rest of the error, which is meant for people
     record Failure(String code, String sentence) implements Reply {
 
-        /// The error as the client gets it.
+        /// Returns the full text of the error, as the client receives it.
         public String text() {
             return sentence.isEmpty() ? code : code + " " + sentence;
         }
     }
 
+    /// A boolean. In RESP2 it is sent as 1 or 0.
     record Truth(boolean value) implements Reply {}
 
-    /// A missing value.
+    /// The null reply, which stands for a missing value.
     record Null() implements Reply {}
 
-    /// A missing array. RESP2 distinguishes it from [Null].
+    /// The null array. Only RESP2 distinguishes it from [Null].
     record NoListing() implements Reply {}
 
-    /// Text of several lines that clients show as it is.
+    /// A verbatim string: text of several lines that clients display unchanged.
     record Verbatim(String text) implements Reply {}
 
     /// An array.
@@ -85,17 +87,17 @@ public sealed interface Reply {
         }
     }
 
-    /// A map: the elements are name, value, name, value...
+    /// A map. Its elements are names and values in alternating order.
     record Pairs(List<Reply> elements) implements Reply {
         public Pairs {
             elements = List.copyOf(elements);
             if (elements.size() % 2 != 0) {
-                throw new IllegalArgumentException("a name has no value");
+                throw new IllegalArgumentException("a map reply has a name without a value");
             }
         }
     }
 
-    /// A value that a user stored. The bytes are shared and never change.
+    /// A bulk string, such as a value that a user has stored. The bytes are shared and must never change.
     final class Bulk implements Reply {
 
         private final byte[] bytes;
@@ -104,7 +106,7 @@ public sealed interface Reply {
             this.bytes = bytes;
         }
 
-        /// The bytes without a copy. The caller must not change them.
+        /// Returns the bytes without copying them. The caller must not change them.
         public byte[] bytes() {
             return bytes;
         }
@@ -125,7 +127,7 @@ public sealed interface Reply {
         }
     }
 
-    /// A bulk string. The caller must not change `bytes` afterwards.
+    /// Returns a bulk string that shares `bytes`. The caller must not change the array afterwards.
     static Reply bulk(byte[] bytes) {
         return new Bulk(bytes);
     }
@@ -146,7 +148,7 @@ public sealed interface Reply {
         return new Pairs(Arrays.asList(elements));
     }
 
-    /// An array of strings.
+    /// Returns an array of bulk strings.
     static Reply texts(List<String> texts) {
         List<Reply> elements = new ArrayList<>(texts.size());
         for (String text : texts) {
@@ -155,7 +157,7 @@ public sealed interface Reply {
         return new Listing(elements);
     }
 
-    /// An error with the code `ERR`.
+    /// Returns an error with the code `ERR`.
     static Reply error(String sentence) {
         return new Failure("ERR", sentence);
     }

@@ -6,9 +6,10 @@ import java.util.List;
 
 /// Encodes replies as RESP2 or RESP3.
 ///
-/// RESP2 has no maps, sets, booleans, doubles and separate nulls. There, maps and sets are sent as arrays, booleans as
-/// 1 or 0, doubles as their text, and null as the null bulk string. Line breaks inside status replies and errors are
-/// replaced, since they would end the reply.
+/// RESP2 has no types for maps, sets, booleans, doubles or null. In RESP2, maps and sets are therefore sent as
+/// arrays, booleans as 1 or 0, doubles as bulk strings, and null as the null bulk string.
+///
+/// Line breaks in status replies and errors are replaced with spaces, because a line break would end the reply.
 public final class ReplyEncoder {
 
     private static final byte[] LINE_END = {'\r', '\n'};
@@ -23,7 +24,7 @@ public final class ReplyEncoder {
 
     private ReplyEncoder() {}
 
-    /// The encoded bytes of one reply, for tests and constants.
+    /// Returns the encoded bytes of one reply. Intended for tests and constants.
     public static byte[] encode(Reply reply, RespVersion protocol) {
         BytesWriter writer = new BytesWriter(64 + (int) Replies.weightOf(reply));
         write(reply, protocol, new ByteSink() {

@@ -6,11 +6,11 @@ import io.murmur.bytes.MalformedBytes;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Replies as bytes between nodes and on their disks. Other than the protocol of clients this form keeps all cases
-/// apart.
+/// The binary format in which nodes send replies to each other and store them on disk. Unlike the protocol for
+/// clients, this format preserves every case of [Reply].
 public final class ReplyFormat {
 
-    /// Replies are nested no deeper; input that says so is damaged.
+    /// The maximum nesting depth of a reply. Input that is nested more deeply is corrupt.
     private static final int DEPTH_MAX = 16;
 
     private static final int WHOLE = 1;
@@ -27,7 +27,7 @@ public final class ReplyFormat {
     private static final int PAIRS = 12;
     private static final int BULK = 13;
 
-    /// The answer to most writes, which each replica reads and keeps.
+    /// A one-byte encoding of `OK`. It is the reply to most writes, and every replica reads and stores it.
     private static final int OK = 14;
 
     private ReplyFormat() {}
@@ -83,7 +83,7 @@ public final class ReplyFormat {
             case UNORDERED -> new Reply.Unordered(elements(in, depth));
             case PAIRS -> pairs(elements(in, depth));
             case BULK -> Reply.bulk(in.bytes());
-            default -> throw new MalformedBytes("no reply has the number " + kind);
+            default -> throw new MalformedBytes("unknown reply type " + kind);
         };
     }
 
@@ -93,7 +93,7 @@ public final class ReplyFormat {
 
     private static Reply pairs(List<Reply> elements) {
         if (elements.size() % 2 != 0) {
-            throw new MalformedBytes("a name has no value");
+            throw new MalformedBytes("a map reply has a name without a value");
         }
         return new Reply.Pairs(elements);
     }

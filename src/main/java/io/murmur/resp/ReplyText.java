@@ -6,10 +6,11 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 
-/// Converts between bytes and the text of a status, an error or a verbatim string, without loss.
+/// Converts losslessly between bytes and the text of a status reply, an error or a verbatim string.
 ///
-/// The text is UTF-8, but a script may return any bytes. Each byte that is not valid UTF-8 becomes a lone low
-/// surrogate from U+DC80 to U+DCFF, which valid UTF-8 never decodes to, and is encoded as that byte again.
+/// Such text is normally UTF-8, but a script may return any bytes. Decoding maps each byte that is not valid UTF-8 to
+/// a lone low surrogate from U+DC80 to U+DCFF, which valid UTF-8 never produces. Encoding maps the surrogate back to
+/// the original byte.
 public final class ReplyText {
 
     private static final int ESCAPE = 0xDC00;

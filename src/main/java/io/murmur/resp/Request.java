@@ -4,28 +4,28 @@ import io.murmur.bytes.MalformedBytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// One command as received: its name and its arguments. Not thread-safe.
+/// One command as it was received: its name, followed by its arguments. Not thread-safe.
 ///
-/// The decoder copies the received bytes once, into this object. Keys and values then use these arrays without another
-/// copy.
+/// The decoder copies the received bytes once, into the arrays of this object. Keys and values then share those
+/// arrays without another copy.
 public final class Request {
 
     private static final int LONG_DIGITS_MAX = 20;
-    /// Approximate memory that the JVM needs for an argument in addition to its bytes.
+    /// The approximate memory that the JVM needs for an argument in addition to its bytes.
     private static final int ARGUMENT_WEIGHT = 24;
 
     private final byte[][] arguments;
     private final long bytes;
 
-    /// Keeps `arguments` without a copy.
+    /// Uses `arguments` without copying them.
     ///
-    /// @param bytes total length of all arguments
+    /// @param bytes the total length of all arguments
     Request(byte[][] arguments, long bytes) {
         this.arguments = arguments;
         this.bytes = bytes;
     }
 
-    /// A request made of strings, for tests and clients.
+    /// Creates a request from strings. Intended for tests and clients.
     public static Request of(String... words) {
         byte[][] arguments = new byte[words.length][];
         for (int i = 0; i < words.length; i++) {
@@ -34,7 +34,7 @@ public final class Request {
         return ofBytes(arguments);
     }
 
-    /// A request made of these arguments, without a copy.
+    /// Creates a request from these arguments, without copying them.
     public static Request ofBytes(byte[]... arguments) {
         long bytes = 0;
         for (byte[] argument : arguments) {
@@ -43,17 +43,17 @@ public final class Request {
         return new Request(arguments, bytes);
     }
 
-    /// Number of arguments, including the name.
+    /// Returns the number of arguments, including the command name.
     public int size() {
         return arguments.length;
     }
 
-    /// The part of this request that starts at argument `index`, as a request of its own. Arguments are shared.
+    /// Returns the arguments from `index` on as a separate request, which shares their bytes with this request.
     public Request from(int index) {
         return new Request(Arrays.copyOfRange(arguments, index, arguments.length), bytes);
     }
 
-    /// Approximate memory that this request occupies.
+    /// Returns the approximate number of bytes that this request occupies in memory.
     public long weight() {
         return weightOf(bytes, arguments.length);
     }
@@ -62,36 +62,36 @@ public final class Request {
         return bytes + (long) ARGUMENT_WEIGHT * arguments;
     }
 
-    /// The argument without a copy. Index 0 is the name.
+    /// Returns an argument without copying it. Index 0 is the command name.
     public byte[] at(int index) {
         return arguments[index];
     }
 
-    /// The argument as text, one character for each byte: for names, options and error messages.
+    /// Returns an argument decoded as UTF-8. Intended for names, options and error messages.
     public String text(int index) {
         return new String(arguments[index], StandardCharsets.UTF_8);
     }
 
-    /// The first `bytesMax` bytes of the argument as text.
+    /// Returns the first `bytesMax` bytes of an argument, decoded as UTF-8.
     public String text(int index, int bytesMax) {
         return new String(arguments[index], 0, Math.min(bytesMax, arguments[index].length), StandardCharsets.UTF_8);
     }
 
-    /// Whether the argument equals `word`, ignoring case.
+    /// Returns whether an argument equals `word`, ignoring case.
     public boolean is(int index, String word) {
         return NameTable.matches(arguments[index], word);
     }
 
-    /// The argument as a decimal integer in the notation of Redis: without `+` and leading zeros.
+    /// Parses an argument as a decimal integer. As in Redis, a `+` sign and leading zeros are not allowed.
     ///
-    /// @throws MalformedBytes when it is not one, or out of range
+    /// @throws MalformedBytes if the argument is not an integer or is out of range
     public long number(int index) {
         return number(index, "value is not an integer or out of range");
     }
 
-    /// As [#number(int)], with another error message.
+    /// Parses an argument like [#number(int)], but with a custom error message.
     ///
-    /// @param otherwise the message when the argument is not an integer
+    /// @param otherwise the error message if the argument is not an integer
     public long number(int index, String otherwise) {
         if (arguments[index].length <= LONG_DIGITS_MAX) {
             String digits = text(index);
@@ -101,15 +101,15 @@ public final class Request {
                     return number;
                 }
             } catch (NumberFormatException _) {
-                // Thrown below.
+                // The error is thrown below.
             }
         }
         throw new MalformedBytes(otherwise);
     }
 
-    /// The argument as a decimal integer from `min` to `max`.
+    /// Parses an argument as a decimal integer from `min` to `max`.
     ///
-    /// @throws MalformedBytes when it is anything else
+    /// @throws MalformedBytes if the argument is not an integer in that range
     public int number(int index, int min, int max) {
         long number = number(index);
         if (number < min || number > max) {

@@ -5,27 +5,32 @@ import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Decodes RESP requests from a stream of bytes that arrives in chunks of any size. Not thread-safe.
+/// Decodes RESP requests from a stream of bytes that arrives in chunks of any size. Each client connection has its
+/// own decoder. Not thread-safe.
 ///
-/// A request is an array of bulk strings, or a line of words (inline command). States: between requests -> line
-/// or array header -> for each argument: length -> (announced) -> bytes -> line end -> between requests.
+/// A request is either an array of bulk strings or an inline command (a line of words). For an array, the decoder
+/// reads the number of arguments. For each argument it then reads the length, the bytes and the line end. Before the
+/// bytes of a large argument, it pauses until the caller accepts or refuses the argument.
 ///
-/// A request that exceeds the limits is skipped to its end and reported as [Decoded.Skipped]. After
-/// [Decoded.Garbage] the decoder cannot be used any more. Memory is bounded by the limits. For an argument
-/// whose length was announced but whose bytes are still to come, the buffer is at most twice as large as what
-/// has arrived. A large argument gets its whole buffer at once, after the caller has accepted it.
+/// A request that exceeds the [RequestLimits] is skipped to its end and reported as [Decoded.Skipped]. After the
+/// decoder has returned [Decoded.Garbage], it cannot decode further requests.
+///
+/// The limits bound the decoder's memory. The buffer for an argument grows as its bytes arrive, and is at most twice
+/// as large as the part that has arrived. Only a large argument gets its whole buffer at once, after the caller has
+/// accepted it.
 public final class RequestDecoder {
 
     private static final int CR = '\r';
     private static final int LF = '\n';
-    /// Longest header line: `*` or `$`, a sign and the digits of a number. A longer one is not valid RESP.
+    /// The maximum length of a header line, which consists of `*` or `$`, a sign and the digits of a number. A longer
+    /// line is not valid RESP.
     private static final int HEADER_BYTES_MAX = 16;
-    /// There is room for so many arguments from the start. More is made as they arrive, since a count costs a
-    /// client nothing.
+    /// The initial capacity of the array of arguments. The array grows only as arguments arrive, because a client can
+    /// declare a huge count at no cost to itself.
     private static final int ARGUMENTS_AT_FIRST = 64;
 
-    /// Longer arguments are large. For each, [#next] returns [Decoded.Announced] and waits for [#accept] or
-    /// [#refuse].
+    /// The length above which an argument is large. For each large argument, [#next] returns [Decoded.Announced] and
+    /// waits for a call of [#accept] or [#refuse].
     public static final int LARGE_BYTES = 1 << 20;
 
     private static final byte[] NO_BYTES = new byte[0];
@@ -57,19 +62,19 @@ public final class RequestDecoder {
     private boolean skipping;
     private Reply.Failure refusal = new Reply.Failure("", "");
 
-    /// For a client that may do something.
+    /// Creates a decoder for a client that does not have to log in.
     public RequestDecoder(RequestLimits limits) {
         this(limits, () -> false);
     }
 
-    /// @param isStranger whether the client still has to log in
+    /// @param isStranger tells whether the client has yet to log in, in which case stricter limits apply
     public RequestDecoder(RequestLimits limits, BooleanSupplier isStranger) {
         this.limits = limits;
         this.isStranger = isStranger;
     }
 
-    /// Reads from `chunk` until a request is complete or the chunk is used up. Call it again until it returns
-    /// [Decoded.Incomplete].
+    /// Reads from `chunk` until a request is complete or the chunk is consumed. The caller repeats the call until it
+    /// returns [Decoded.Incomplete].
     public Decoded next(ByteBuffer chunk) {
         while (true) {
             Decoded decoded = step(chunk);
@@ -79,11 +84,12 @@ public final class RequestDecoder {
         }
     }
 
-    /// Memory held for an incomplete request.
+    /// Returns the number of bytes that the decoder holds for an incomplete request.
     public long heldBytes() {
         return lineLength + (skipping ? 0 : Request.weightOf(requestBytes, read) + argument.length - argumentRead);
     }
 
+    /// Performs one step of the state machine. Returns null if the step has no result for the caller.
     private @Nullable Decoded step(ByteBuffer chunk) {
         if (state != State.BROKEN && !chunk.hasRemaining()) {
             return Decoded.Incomplete.INSTANCE;
@@ -115,8 +121,7 @@ public final class RequestDecoder {
         return null;
     }
 
-    /// Reads a line and returns true when it is complete. A line ends with LF; a CR before the LF is not part
-    /// of it.
+    /// Reads a line, and returns whether it is complete. A line ends with LF. A CR before the LF is removed.
     private boolean readLine(ByteBuffer chunk, int lengthMax) {
         while (chunk.hasRemaining()) {
             byte next = chunk.get();
@@ -124,7 +129,7 @@ public final class RequestDecoder {
                 lineLength -= lineLength > 0 && line[lineLength - 1] == CR ? 1 : 0;
                 return true;
             }
-            // The last byte may be a CR that belongs to the line end.
+            // Allow one extra byte, because the last byte may be the CR of the line end.
             if (lineLength > lengthMax) {
                 lineIsTooLong = true;
                 return false;
@@ -154,8 +159,11 @@ public final class RequestDecoder {
         return words.length == 0 ? null : new Decoded.Complete(new Request(words, length));
     }
 
+    /// Returns whether a line starts an HTTP request with a method other than `GET` or `POST`.
+    ///
     /// A web page can choose the method of its request, and `SET /key HTTP/1.1` would be a valid command. The first
-    /// line of a `GET` or `POST` is not one. The server closes those connections as Redis does.
+    /// line of a `GET` or `POST` request is not a valid command, and the server closes those connections later, as
+    /// Redis does.
     private static boolean isHttpWithOtherMethod(byte[][] words) {
         return words.length == 3
                 && NameTable.matches(words[2], "HTTP/1.1")
@@ -214,13 +222,15 @@ public final class RequestDecoder {
         return null;
     }
 
-    /// Reads the argument that was announced. There is room for it, so it is made at once.
+    /// Accepts the announced argument. The caller has made sure that memory is available, so the whole buffer is
+    /// allocated at once.
     public void accept() {
         argument = new byte[(int) argumentLength];
         state = State.BYTES;
     }
 
-    /// Reads the request with the argument that was announced to its end, and does not keep it.
+    /// Rejects the request that has the announced argument. The decoder skips the rest of the request, and then
+    /// returns [Decoded.Skipped] with the error `why`.
     public void refuse(Reply.Failure why) {
         skip(why);
         argument = NO_BYTES;
@@ -275,7 +285,7 @@ public final class RequestDecoder {
         return decoded;
     }
 
-    /// The rest of this request is read, but not stored.
+    /// Switches to skipping: the rest of the current request is read, but not stored.
     private void skip(Reply.Failure why) {
         if (!skipping) {
             skipping = true;
@@ -284,7 +294,7 @@ public final class RequestDecoder {
         }
     }
 
-    /// What is said of an argument that is longer than it may be.
+    /// Returns the error for an argument that exceeds the maximum length.
     public static Reply.Failure tooLarge(long bytes, int bytesMax) {
         return error("an argument of " + bytes + " bytes is too large, at most " + bytesMax + " are allowed");
     }
@@ -293,7 +303,7 @@ public final class RequestDecoder {
         return new Reply.Failure("ERR", sentence);
     }
 
-    /// Nothing follows: gives back the memory of an incomplete request.
+    /// Releases the memory of an incomplete request. Called when no more bytes will arrive.
     public void end() {
         var _ = broken("the connection is closed");
     }
@@ -315,7 +325,7 @@ public final class RequestDecoder {
         read = 0;
     }
 
-    /// The line from `start` on as a decimal number, or [Long#MIN_VALUE] if it is none.
+    /// Parses the line from `start` on as a decimal number. Returns [Long#MIN_VALUE] if it is not a number.
     private long numberFrom(int start) {
         boolean hasSign = start < lineLength && (line[start] == '-' || line[start] == '+');
         int at = hasSign ? start + 1 : start;

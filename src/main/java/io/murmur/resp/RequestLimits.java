@@ -1,24 +1,29 @@
 package io.murmur.resp;
 
-/// Maximum sizes of requests.
+/// The maximum sizes of requests.
 ///
-/// A request that exceeds one of the first three limits is skipped without being stored, and answered with an error;
-/// the connection stays usable. A request that exceeds the limits of Redis itself is treated as invalid RESP, and ends
-/// the connection; so does more than a login before the client has logged in.
+/// A request that exceeds `requestBytesMax`, `argumentBytesMax` or `argumentsMax` is skipped without being stored.
+/// The client gets an error, and the connection stays usable.
 ///
-/// @param requestBytesMax total length of all arguments of a request
-/// @param argumentBytesMax length of one argument
-/// @param argumentsMax number of arguments of a request, including the name
-/// @param inlineBytesMax length of an inline command
+/// A request that exceeds the limits of Redis itself is treated as invalid RESP, and the connection is closed. The
+/// same happens if a client that has not logged in sends a larger request than a login needs.
+///
+/// @param requestBytesMax the maximum total length of all arguments of a request
+/// @param argumentBytesMax the maximum length of one argument
+/// @param argumentsMax the maximum number of arguments of a request, including the command name
+/// @param inlineBytesMax the maximum length of an inline command
 public record RequestLimits(long requestBytesMax, int argumentBytesMax, int argumentsMax, int inlineBytesMax) {
 
-    /// A longer argument is treated as invalid RESP. This is the limit of Redis.
+    /// The length above which an argument is treated as invalid RESP instead of being skipped. Redis has the same
+    /// limit.
     static final long ARGUMENT_BYTES_SKIPPED_MAX = 512L * 1024 * 1024;
 
-    /// A request with more arguments is treated as invalid RESP. This is the limit of Redis.
+    /// The number of arguments above which a request is treated as invalid RESP instead of being skipped. Redis has
+    /// the same limit.
     static final long ARGUMENTS_SKIPPED_MAX = Integer.MAX_VALUE;
 
-    /// A client that has not logged in needs no more arguments, and no longer ones. These are the limits of Redis.
+    /// The limits on the number and length of arguments for a client that has not logged in. They are enough for a
+    /// login, and Redis has the same limits.
     static final int STRANGER_ARGUMENTS_MAX = 10;
 
     static final int STRANGER_ARGUMENT_BYTES_MAX = 16 * 1024;

@@ -1,6 +1,6 @@
 package io.murmur.resp;
 
-/// The RESP version of replies. Requests have the same format in both.
+/// The version of RESP in which replies are encoded. Requests have the same format in both versions.
 public enum RespVersion {
     RESP2(2),
     RESP3(3);
@@ -11,7 +11,7 @@ public enum RespVersion {
         this.number = number;
     }
 
-    /// The version number that `HELLO` uses.
+    /// Returns the version number that `HELLO` uses.
     public int number() {
         return number;
     }

@@ -1,10 +1,12 @@
-/// The Redis protocol as values: requests decoded from bytes, replies encoded as bytes, and facts about every command.
+/// Implements the Redis protocol (RESP): it decodes requests, encodes replies, and holds the metadata of every
+/// command.
 ///
-/// [RequestDecoder] can resume at any byte and never holds more than its limits allow. [ReplyEncoder] writes each
-/// [Reply] for either [RespVersion]. [CommandTable] holds `commands.txt`. This package opens no sockets and carries
-/// out no commands; `io.murmur.server.redis` does.
+/// [RequestDecoder] can resume at any byte, and never holds more memory than its limits allow. [ReplyEncoder] encodes
+/// a [Reply] in either [RespVersion]. [CommandTable] holds the contents of `commands.txt`. This package opens no
+/// sockets and executes no commands; `io.murmur.server.redis` does both.
 ///
-/// Sources: "Redis serialization protocol specification" (RESP2, RESP3) and the behaviour of Redis 7.
+/// The implementation follows the "Redis serialization protocol specification" (RESP2 and RESP3) and the behaviour of
+/// Redis 7.
 @NullMarked
 package io.murmur.resp;
 

@@ -39,8 +39,8 @@ final class CommandDocument {
             In `raft` namespaces, these commands work as in Redis, with a few differences in
             [collections](collections.md#differences-from-redis) and [scripts](scripts.md#differences-from-redis).
             They also work on one key of a [`paxos` namespace](paxos.md). The `KV.` commands are for [locks](locks.md).
-            Leaderless namespaces have no leader ("primary" below) to order commands. There, these commands fail with
-            `NOTSUPPORTED` and the message below, and change nothing.
+            Leaderless namespaces have no leader to order commands. There, these commands fail with `NOTSUPPORTED` and
+            the message below, and change nothing.
 
             | commands | error message in leaderless namespaces |
             |---|---|

@@ -65,11 +65,11 @@ class CommandTableTest {
         assertEquals(
                 new Reply.Failure(
                         "NOTSUPPORTED",
-                        "MONITOR is not served, not yet: nobody can watch the commands of others. Figures are at"
-                                + " /metrics of the HTTP port. Treat it as an unknown command."),
+                        "MONITOR is not supported yet: a client cannot watch the commands of other clients. For"
+                                + " statistics, see /metrics on the HTTP port. Treat it as an unknown command."),
                 Objects.requireNonNull(table.find("monitor")).refusal());
         String never = Objects.requireNonNull(table.find("migrate")).refusal().toString();
-        assertTrue(never.contains("MIGRATE is not served, never: "), never);
+        assertTrue(never.contains("MIGRATE is not supported: "), never);
     }
 
     @Test

@@ -9,20 +9,22 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
-/// Refuses requests that a browser sends for a page of another site. Such a page has two ways to reach a node:
+/// Rejects requests that a browser sends on behalf of a page from another site. Such a page has two ways to reach a
+/// node:
 ///
-/// - It uses the node's address. The browser then hides the reply, but still sends the request, even with a password
-///   that the user has entered before. `Origin` or `Sec-Fetch-Site` shows that the page is foreign.
-/// - It makes its own host name resolve to the node (DNS rebinding). The browser then shows it the reply, but sends
-///   no password. Only `Host` shows that the page is foreign.
+/// - The page uses the node's address (cross-site request forgery). The browser hides the response from the page, but
+///   it still sends the request, even with a password that the user entered earlier. The header `Origin` or
+///   `Sec-Fetch-Site` reveals that the page is from another site.
+/// - The page makes its own host name resolve to the node (DNS rebinding). The browser lets the page read the
+///   response, but it sends no password. Only the header `Host` reveals that the page is from another site.
 ///
-/// @param hosts the names under which browsers may use the node without a password
+/// @param hosts the host names under which browsers may use the node without a password
 record BrowserGuard(List<String> hosts) {
 
     private static final String ORIGIN = "Origin";
     private static final String SITE = "Sec-Fetch-Site";
 
-    /// The refusal of a request; null if it may proceed.
+    /// Returns the response that rejects a request, or null if the request may proceed.
     ///
     /// @param isOpen whether the node serves requests without a password
     @Nullable
@@ -41,7 +43,8 @@ record BrowserGuard(List<String> hosts) {
                 : null;
     }
 
-    /// No other site can control what an IP address or `localhost` resolves to.
+    /// Returns whether a host is safe from DNS rebinding: an IP address, `localhost` or a configured name. Another
+    /// site cannot control what an IP address or `localhost` resolves to.
     private boolean isTrusted(Host host) {
         String name = host.address().toLowerCase(Locale.ROOT);
         return host.isIPv4()
@@ -50,30 +53,36 @@ record BrowserGuard(List<String> hosts) {
                 || hosts.stream().anyMatch(name::equalsIgnoreCase);
     }
 
-    /// A plain HTTP read of a page's own host has neither `Origin` nor `Sec-Fetch-Site`, and some browsers let pages
-    /// replace `User-Agent`. So this also looks for headers that browsers add to every request.
+    /// Returns whether a request seems to come from a browser.
+    ///
+    /// When a page reads from its own host over plain HTTP, the request has neither `Origin` nor `Sec-Fetch-Site`.
+    /// Some browsers also let pages replace `User-Agent`. This method therefore also looks for headers that browsers
+    /// add to every request.
     private static boolean isFromBrowser(HttpRequest request) {
         if (has(request, ORIGIN) || has(request, SITE)) {
             return true;
         }
-        // The fetch of Node.js sends this header alone. A browser never does, and a page cannot add it.
+        // `fetch` in Node.js sends this header without `Sec-Fetch-Site`. A browser never does that, and a page cannot
+        // add the header.
         if (has(request, "Sec-Fetch-Mode")) {
             return false;
         }
-        // PowerShell and many monitoring services also call themselves Mozilla.
+        // PowerShell and many monitoring services also identify themselves as Mozilla.
         String agent = valueOf(request, "User-Agent");
         return has(request, "Accept-Language")
                 || has(request, "Priority")
                 || (agent.startsWith("Mozilla/") && !agent.contains("PowerShell/") && !agent.contains("(compatible"));
     }
 
-    /// A foreign page may link to the node. It may not load it in the background, because `/verify` starts work.
+    /// Returns whether a page from another site loads this URL in the background. That is forbidden, because
+    /// `/verify` starts work on the node. A link to the node is allowed.
     private static boolean isEmbedded(HttpRequest request) {
         return List.of("cross-site", "same-site").contains(valueOf(request, SITE))
                 && !valueOf(request, "Sec-Fetch-Dest").equals("document");
     }
 
-    /// Both schemes count as the node's own, because a proxy may terminate TLS.
+    /// Returns whether the `Origin` header names another site. Both `http` and `https` count as the node's own
+    /// origin, because a proxy may terminate TLS.
     private static boolean hasForeignOrigin(HttpRequest request) {
         String origin = valueOf(request, ORIGIN);
         String host = valueOf(request, "Host");

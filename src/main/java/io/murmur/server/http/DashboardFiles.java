@@ -7,7 +7,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.jspecify.annotations.Nullable;
 
-/// Serves the page, scripts and styles of the dashboard from the jar.
+/// Serves the HTML page, scripts and style sheets of the dashboard from the jar.
 final class DashboardFiles {
 
     static final String PAGE = "/";
@@ -15,7 +15,7 @@ final class DashboardFiles {
 
     private DashboardFiles() {}
 
-    /// The file at a path; null if the dashboard has none there.
+    /// Returns the response with the file at `path`, or null if the dashboard has no such file.
     static @Nullable HttpResponse find(String path) {
         boolean isPart = path.startsWith("/dashboard/") && !path.endsWith(".html");
         WebFile file = path.equals(PAGE)

@@ -7,7 +7,7 @@ import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.Overview;
 import java.time.Instant;
 
-/// Creates the documents that only the dashboard needs.
+/// Builds the JSON documents that only the dashboard uses: `/overview` and `/commands`.
 final class DashboardReport {
 
     private DashboardReport() {}

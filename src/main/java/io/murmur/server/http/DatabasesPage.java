@@ -4,9 +4,11 @@ import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
-/// `/databases`: a POST request switches the numbered databases of the cluster on. It is accepted only from the machine
-/// on which the node runs, and with the id of the cluster, which a web page in a browser there does not know. `/status`
-/// shows whether they are on.
+/// Handles `/databases`. A POST request enables the numbered databases of the cluster. `/status` shows whether they
+/// are enabled.
+///
+/// The request must come from the node's own machine. It must also contain the cluster id, which a web page in a
+/// browser on that machine does not know.
 final class DatabasesPage {
 
     static final String PATH = "/databases";

@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Descriptions of collections and their elements for people.
+/// Describes a leaderless collection and its elements in words, for [ExplanationReport].
 final class ElementWords {
 
     private static final double WHOLE_MAX = 0x1p52;
@@ -22,9 +22,7 @@ final class ElementWords {
     private final @Nullable KeyType type;
     private final SortedMap<Value, Sibling> shown;
 
-    /// Descriptions for one key.
-    ///
-    /// @param merged the merged object of all replicas
+    /// @param merged the result of merging the key's objects from all replicas
     ElementWords(StoredObject merged, Namespace namespace, long wallMillis) {
         this.merged = merged;
         this.wallMillis = wallMillis;
@@ -33,7 +31,7 @@ final class ElementWords {
                 type == null || type == KeyType.STRING ? new TreeMap<>() : CollectionView.of(merged, type, wallMillis);
     }
 
-    /// The type of the key as clients see it.
+    /// Returns the type of the key as clients see it.
     String type() {
         return type == null ? "nothing" : Names.words(type);
     }
@@ -42,14 +40,14 @@ final class ElementWords {
         return type != null && type != KeyType.STRING;
     }
 
-    /// Why clients see these elements.
+    /// Explains why clients see these elements.
     String why() {
         int count = shown.size();
         String what = (type == KeyType.HASH ? "field" : "member") + (count == 1 ? "" : "s");
         return "it is a " + type() + " of " + count + " " + what + ", the type of its last writer";
     }
 
-    /// The element to which an event belongs.
+    /// Describes the element that an event belongs to.
     static String kind(Element element) {
         Value name = element.name();
         if (name == null) {
@@ -58,7 +56,7 @@ final class ElementWords {
         return (element.type() == KeyType.HASH ? "field " : "member ") + Preview.of(name.bytes());
     }
 
-    /// The value of an element.
+    /// Formats the value of an element, which is a score in a sorted set.
     static String held(Element element, Value value) {
         return element.type() == KeyType.SORTED_SET && value.length() == Double.BYTES
                 ? number(Double.longBitsToDouble(new BytesReader(value.bytes()).i64()))
@@ -70,7 +68,7 @@ final class ElementWords {
         return isWhole ? Long.toString((long) score) : Double.toString(score);
     }
 
-    /// What clients see of an element or a removal that is alive.
+    /// Describes what clients see of an element or a removal that has not been superseded.
     String fate(Sibling sibling, Element element) {
         Value name = element.name();
         if (name == null) {
@@ -90,7 +88,7 @@ final class ElementWords {
         return isShown ? "in place" : "a later write of it is in place";
     }
 
-    /// What clients see of an event that does not match the type of the key.
+    /// Describes an event that clients do not see because it does not match the type of the key.
     String hidden() {
         return "hidden, the last writer took the key for a " + type();
     }

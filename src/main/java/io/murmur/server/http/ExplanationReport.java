@@ -25,10 +25,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Creates the document that explains the state of one key.
+/// Builds the [Explanation] of a leaderless key for `/explain`. It merges the objects that the replicas returned, and
+/// describes each version and each replica. [LedExplanationReport] does the same for `raft` and `paxos` keys.
 final class ExplanationReport {
 
-    /// Maximum number of elements in the document, since a collection may have thousands.
+    /// The maximum number of elements in the document. A collection may have thousands.
     private static final int ELEMENTS_TOLD_MAX = 100;
 
     private final NodeView view;
@@ -40,7 +41,7 @@ final class ExplanationReport {
     private final Instant now;
     private final List<Sibling> visible;
     private final ElementWords elements;
-    /// All events that are alive at some replica.
+    /// All events that at least one replica holds as a current sibling.
     private final TreeMap<Dot, Sibling> living = new TreeMap<>();
 
     private ExplanationReport(NodeView view, NodeView.Agreement agreement, KeyReport report) {
@@ -104,7 +105,8 @@ final class ExplanationReport {
                 null);
     }
 
-    /// All events, without the elements beyond the maximum.
+    /// Returns the events to list in the document. These are all events, except that elements are limited to
+    /// [#ELEMENTS_TOLD_MAX].
     private List<Sibling> told() {
         List<Sibling> told = new ArrayList<>();
         int count = 0;
@@ -117,6 +119,7 @@ final class ExplanationReport {
         return told;
     }
 
+    /// Explains why clients see the value that they see, or why they see none.
     private String why() {
         if (elements.isCollection()) {
             return elements.why();
@@ -148,7 +151,7 @@ final class ExplanationReport {
         return (versions == 1 ? "it is the only version" : whyOf(versions)) + added();
     }
 
-    /// Values that data types add to the visible value.
+    /// Describes the parts that data types add to the visible value, such as the increments of a counter.
     private String added() {
         TreeMap<Integer, Part> parts = new TreeMap<>();
         for (Sibling sibling : merged.siblings()) {
@@ -163,6 +166,7 @@ final class ExplanationReport {
         return added.toString();
     }
 
+    /// Returns the number of siblings that are parts of this kind.
     private long standing(int kind) {
         return merged.siblings().stream()
                 .map(Sibling::part)
@@ -170,7 +174,7 @@ final class ExplanationReport {
                 .count();
     }
 
-    /// Whether the visible value includes this event.
+    /// Returns whether a visible value includes this part.
     private boolean isAdded(Part part) {
         return visible.stream().anyMatch(shown -> part.addedTo(shown.value(), merged, now.toEpochMilli()) != null);
     }
@@ -239,6 +243,7 @@ final class ExplanationReport {
         return part != null ? part.words().written() : sibling.isDelete() ? "delete" : "value";
     }
 
+    /// Describes the effect that an event has on what clients see.
     private String fate(Sibling sibling) {
         Element element = sibling.element();
         if (!merged.holds(sibling.dot())) {
@@ -322,7 +327,8 @@ final class ExplanationReport {
         return writer(dot.actor()) + "/" + dot.counter();
     }
 
-    /// A node that lost data has several incarnations.
+    /// Returns the name of a writer. A node that has lost data has several incarnations. If more than one of them
+    /// wrote the key, the name includes the incarnation.
     private String writer(ActorId actor) {
         boolean isOneOfMany = false;
         for (int i = 0; i < merged.context().size(); i++) {

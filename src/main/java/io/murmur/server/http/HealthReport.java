@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Judges the health of the cluster from the view of one node.
+/// Assesses the health of the cluster as one node sees it, and summarizes it as a [ClusterHealth] for the dashboard.
 final class HealthReport {
 
     private static final String HEALTHY = "healthy";
@@ -22,7 +22,7 @@ final class HealthReport {
     private final NodeStatus status;
     private final NodeStatus.Cluster cluster;
     private final int availableNodes;
-    /// Of the partition that has the fewest.
+    /// The smallest number of available replicas that any partition has.
     private final int availableReplicas;
 
     private HealthReport(NodeStatus status, NodeStatus.Cluster cluster, PartitionMap map, Set<NodeId> available) {
@@ -35,7 +35,8 @@ final class HealthReport {
                 .orElseThrow();
     }
 
-    /// In the joint stage of a move, requests need a quorum of the old and of the new replicas.
+    /// Returns the number of available replicas in a set. In the joint stage of a move, a request needs a quorum of
+    /// both the old and the new replicas, so the worse of the two groups counts.
     private static int availableIn(PartitionMap.ReplicaSet set, Set<NodeId> available) {
         int missing = missingIn(set.nodes(), available);
         return set.nodes().size()
@@ -99,7 +100,7 @@ final class HealthReport {
         return members(member -> !member.reachable());
     }
 
-    /// The reachable nodes whose replicas do not answer yet, for example after a lost disk.
+    /// Returns the reachable nodes whose replicas do not serve requests yet, for example after the loss of a disk.
     private List<String> rebuilding() {
         return members(member -> member.reachable() && (!member.answers() || (member.self() && isFetching())));
     }
@@ -123,7 +124,7 @@ final class HealthReport {
                 : "Restart no node until they have caught up. bin/murmur status shows what they wait for.";
     }
 
-    /// How many nodes may fail before requests do.
+    /// Describes how many more nodes can fail before requests start to fail.
     private String margin() {
         int spare = 0;
         while (failingAfter(spare + 1).isEmpty()) {
@@ -138,7 +139,7 @@ final class HealthReport {
         };
     }
 
-    /// The namespaces in which reads or writes can fail after so many further nodes have failed.
+    /// Returns the namespaces in which reads or writes can fail if `failures` more nodes fail.
     private List<String> failingAfter(int failures) {
         return cluster.namespaces().stream()
                 .filter(one -> availableTo(one) - failures < Math.max(one.writeOwners(), one.readOwners()))
@@ -146,7 +147,9 @@ final class HealthReport {
                 .toList();
     }
 
-    /// With a sloppy quorum, any node can stand in for a replica. Only `raft` and `paxos` replicas fetch rows.
+    /// Returns the number of nodes that can count towards a quorum of the namespace. With a sloppy quorum, any node
+    /// can substitute for a replica. A `raft` or `paxos` replica on this node does not count while it is fetching
+    /// rows.
     private int availableTo(NodeStatus.Namespace namespace) {
         return switch (namespace.protocol()) {
             case "raft", "paxos" -> isFetching() ? availableReplicas - 1 : availableReplicas;

@@ -22,8 +22,11 @@ import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.jspecify.annotations.Nullable;
 
-/// Decides who may see which page. Users log in with each request (RFC 7617, "Basic"), and need permission for the
-/// Redis command that is closest to the page (`src/docs/security.md`, "HTTP and bin/murmur").
+/// Authenticates and authorizes each HTTP request before [HttpRoutes] handles it.
+///
+/// A client logs in with every request, using Basic authentication (RFC 7617). The user needs permission for the
+/// Redis command that is most similar to the page. The pages under `/health/` need no login. See "HTTP and
+/// bin/murmur" in `src/docs/security.md`.
 final class HttpAccess {
 
     private static final String HEALTH = "/health/";
@@ -44,7 +47,7 @@ final class HttpAccess {
         this.browsers = browsers;
     }
 
-    /// Answers with `page` if the user of the request may see it.
+    /// Passes the request to `page` if its user has permission. Otherwise returns an error response.
     CompletionStage<HttpResponse> answer(
             HttpRequest request, Function<HttpRequest, CompletionStage<HttpResponse>> page) {
         User open = users.find(User.DEFAULT);
@@ -73,12 +76,13 @@ final class HttpAccess {
                 .exceptionally(HttpAccess::failed);
     }
 
+    /// Adds the header [HttpServer#PROCESS] to a health response.
     private HttpResponse signed(HttpResponse health) {
         NodeView.Identity self = view.identity();
         return health.addHeader(RawHeader.create(HttpServer.PROCESS, HttpServer.processOf(self.id(), self.boot())));
     }
 
-    /// Null if the header names no user and password.
+    /// Parses an `Authorization` header. Returns null if it does not contain a user name and a password.
     private static @Nullable Login read(String header) {
         if (!header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
             return null;
@@ -99,12 +103,13 @@ final class HttpAccess {
         return HttpRoutes.sentence(
                         401,
                         hasTried
-                                ? "User or password are wrong, or the user is off."
-                                : "This page needs a user and a password; bin/murmur takes --user, and"
-                                        + " MURMUR_PASSWORD or --password-file.")
+                                ? "The user name or password is wrong, or the user is disabled."
+                                : "This page needs a user and a password. With bin/murmur, pass --user and"
+                                + " either MURMUR_PASSWORD or --password-file.")
                 .addHeader(CHALLENGE);
     }
 
+    /// Returns the error response if the user lacks permission for the requested page, and null otherwise.
     private @Nullable HttpResponse refusal(HttpRequest request, User user) {
         Refusal refusal = switch (request.getUri().path()) {
             case HttpRoutes.METRICS -> users.refusal(user, "INFO");
@@ -126,7 +131,7 @@ final class HttpAccess {
             return unknown(request, false, user.name());
         }
         note(refusal.reason() == Refusal.Reason.KEY ? Audit.Reason.KEY : Audit.Reason.COMMAND, user.name(), request);
-        return HttpRoutes.sentence(403, refusal.sentence() + "; this page asks for that.");
+        return HttpRoutes.sentence(403, refusal.sentence() + "; this page needs that permission.");
     }
 
     private void note(Audit.Reason reason, String name, HttpRequest request) {

@@ -25,8 +25,10 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Handles each path of the HTTP server. Replies are created from memory without waiting, except for those that
-/// need answers from other nodes.
+/// Routes each HTTP request to the handler of its path. [HttpAccess] has already checked the user's permission.
+///
+/// Most responses are built from memory without waiting. The exceptions are pages that need replies from other nodes
+/// or data from the disk.
 final class HttpRoutes {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpRoutes.class);
@@ -78,7 +80,7 @@ final class HttpRoutes {
         return answered(request)
                 .exceptionally(broken -> {
                     LOG.error("GET {} failed", request.getUri().path(), broken);
-                    return sentence(500, "This page failed; the log of the node says why.");
+                    return sentence(500, "The request failed. See the log of the node for the cause.");
                 })
                 .thenApply(response -> response.addHeader(NO_STORE).addHeader(NO_SNIFF));
     }
@@ -111,10 +113,11 @@ final class HttpRoutes {
         }
     }
 
+    /// Returns an error response unless the request is a GET without a body.
     private static Optional<HttpResponse> refusalOf(HttpRequest request) {
         if (!request.method().equals(HttpMethods.GET)) {
             String method = request.method().value();
-            HttpResponse refusal = sentence(405, method + " is not allowed: this server only shows; use GET or HEAD.");
+            HttpResponse refusal = sentence(405, method + " is not allowed: this path is read-only; use GET or HEAD.");
             return Optional.of(refusal.addHeader(Allow.create(HttpMethods.GET, HttpMethods.HEAD)));
         }
         return request.entity().isKnownEmpty()
@@ -134,7 +137,7 @@ final class HttpRoutes {
                 Objects.requireNonNullElseGet(
                         DashboardFiles.find(request.getUri().path()),
                         () -> sentence(
-                                404, "There is nothing at this path; there is " + ALL + ", and the dashboard at /."));
+                                404, "There is no page at this path. The pages are " + ALL + ", and the dashboard at /."));
         };
     }
 
@@ -157,6 +160,8 @@ final class HttpRoutes {
         };
     }
 
+    /// Runs a handler that needs the cluster's settings. Responds with 503 if this node is not in a cluster yet, and
+    /// with 400 if the handler rejects a parameter.
     private CompletionStage<HttpResponse> ofCluster(
             Function<NodeView.Agreement, CompletionStage<HttpResponse>> answers) {
         NodeView.Agreement agreement = view.agreement();
@@ -191,7 +196,8 @@ final class HttpRoutes {
 
     private CompletionStage<HttpResponse> explanation(HttpRequest request, NodeView.Agreement agreement) {
         if (view.readiness().state() == NodeView.State.RECOVERING) {
-            // It may not know yet whom the others have locked out, and this page shows values.
+            // This page shows values, and a recovering node may not know yet which users were disabled on other
+            // nodes.
             return CompletableFuture.completedFuture(sentence(503, "This node is not ready yet; ask another one."));
         }
         Key key = KeyQuery.of(request.getUri().query());
@@ -213,6 +219,7 @@ final class HttpRoutes {
                 .withEntity(HttpEntities.create(ContentTypes.APPLICATION_JSON, bytes));
     }
 
+    /// Creates a plain-text response with this status code.
     static HttpResponse sentence(int code, String text) {
         return HttpResponse.create()
                 .withStatus(StatusCodes.get(code))

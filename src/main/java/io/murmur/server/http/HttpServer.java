@@ -29,14 +29,16 @@ import org.apache.pekko.http.javadsl.settings.ServerSettings;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.jspecify.annotations.Nullable;
 
-/// The HTTP server of a node. Starting and stopping block the caller; everything else runs on threads of the actor
-/// system.
+/// The HTTP server of a node, built on Pekko HTTP. It passes each request to [HttpAccess] and then to [HttpRoutes].
+///
+/// [#start] and [#stop] block the calling thread. Everything else runs on the threads of the actor system.
 public final class HttpServer {
 
     private static final long BIND_MILLIS_MAX = 30_000;
     private static final long CLOSE_MILLIS = 2_000;
 
-    /// Limits for requests to this server. A GET request has no body; a short one is read only to refuse it.
+    /// The Pekko HTTP settings that limit requests to this server. No request needs a body. A short body is read only
+    /// so that the request can be rejected with an error message.
     private static final String LIMITS = """
         pekko.http.server {
           server-header = murmur
@@ -57,8 +59,8 @@ public final class HttpServer {
         }
         """;
 
-    /// A header of the answers about health, which need no user: it tells a node whether the process that others reach
-    /// under its address is itself.
+    /// The header of health responses that identifies the responding process. A node uses it to check whether the
+    /// process that other nodes reach at its address is the node itself. Health requests need no login.
     public static final String PROCESS = "Murmur-Process";
 
     private final ServerBinding binding;
@@ -67,10 +69,11 @@ public final class HttpServer {
         this.binding = binding;
     }
 
-    /// What the server shows, and to whom.
+    /// The sources of the data that the server shows, and the users that may see it.
     ///
-    /// @param metrics the metrics in the text format of Prometheus, version 0.0.4
-    /// @param recovery null while the node belongs to no cluster
+    /// @param metrics provides the metrics in the Prometheus text format, version 0.0.4
+    /// @param recovery provides the recovery service, or null while the node is not in a cluster
+    /// @param plans provides the plan service, or null while the node is not in a cluster
     public record Sources(
             NodeView view,
             Supplier<String> metrics,
@@ -78,17 +81,17 @@ public final class HttpServer {
             Supplier<@Nullable PlanService> plans,
             Users users) {}
 
-    /// The value of the header [#PROCESS].
+    /// Returns the value of the header [#PROCESS].
     ///
-    /// @param boot identifies the process
+    /// @param boot the number that identifies this start of the node
     public static String processOf(NodeId node, long boot) {
         return node + "-" + HexFormat.of().toHexDigits(boot);
     }
 
-    /// Starts a server.
+    /// Starts a server and waits until it listens.
     ///
-    /// @param tls null if connections are not encrypted
-    /// @throws IOException when the address cannot be bound
+    /// @param tls the TLS configuration, or null for unencrypted connections
+    /// @throws IOException if the address cannot be bound
     public static HttpServer start(
             ClassicActorSystemProvider system, HttpServerSettings settings, @Nullable ServerTls tls, Sources sources)
             throws IOException {
@@ -118,8 +121,10 @@ public final class HttpServer {
         }
     }
 
-    /// Notes why an encrypted connection did not come about. Pekko HTTP tells this only to the stream of the
-    /// connection, and the address of the client only to requests and, by an attribute of its own, to the stream.
+    /// Wraps the request handler so that failed TLS handshakes are recorded in the audit log.
+    ///
+    /// A failed handshake produces no request, and Pekko HTTP reports it only as a failure of the connection's
+    /// stream. The client's address therefore has to come from an attribute of that stream.
     private static Flow<HttpRequest, HttpResponse, ?> noteFailures(
             Audit audit, Flow<HttpRequest, HttpResponse, NotUsed> answers) {
         return Flow.fromMaterializer((_, connection) -> {
@@ -142,17 +147,18 @@ public final class HttpServer {
                 ours.withFallback(system.classicSystem().settings().config()));
     }
 
-    /// The port on which it listens.
+    /// Returns the port on which the server listens.
     public int port() {
         return binding.localAddress().getPort();
     }
 
-    /// Accepts no more connections, waits at most `drainMillis` for running requests, then closes.
+    /// Stops accepting connections, waits at most `drainMillis` for requests in progress, and then closes all
+    /// connections.
     public void stop(long drainMillis) {
         try {
             within(binding.terminate(Duration.ofMillis(Math.max(1, drainMillis))), drainMillis + CLOSE_MILLIS);
         } catch (ExecutionException | TimeoutException _) {
-            // The actor system closes remaining connections when it terminates, which follows next.
+            // The actor system terminates next, and that closes any remaining connections.
         }
     }
 

@@ -2,13 +2,13 @@ package io.murmur.server.http;
 
 import java.util.List;
 
-/// Settings of the HTTP server, `murmur.http` in the configuration.
+/// The settings of the HTTP server, which are under `murmur.http` in the configuration.
 ///
-/// @param bindHost address to listen on
-/// @param port 0 for any free one
-/// @param connectionsMax maximum number of connections; further ones wait in the kernel
-/// @param idleMillis time after which an idle connection is closed
-/// @param browserHosts host names under which browsers may use a node that needs no password
+/// @param bindHost the address to listen on
+/// @param port the port to listen on; 0 for any free port
+/// @param connectionsMax the maximum number of connections; further connections wait in the kernel's backlog
+/// @param idleMillis the time after which an idle connection is closed
+/// @param browserHosts the host names under which browsers may use a node that needs no password
 public record HttpServerSettings(
         String bindHost, int port, int connectionsMax, long idleMillis, List<String> browserHosts) {
 
@@ -26,12 +26,12 @@ public record HttpServerSettings(
         require(idleMillis, 1_000, 3_600_000, "idle-timeout");
     }
 
-    /// With the default limits.
+    /// Creates settings with the default limits.
     public HttpServerSettings(String bindHost, int port) {
         this(bindHost, port, CONNECTIONS_MAX, IDLE_MILLIS, List.of());
     }
 
-    /// On any free port of the loopback address.
+    /// Returns settings for any free port on the loopback address.
     public static HttpServerSettings loopback() {
         return new HttpServerSettings("127.0.0.1", 0);
     }

@@ -5,14 +5,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.apache.pekko.http.javadsl.model.Query;
 
-/// The key of a request: `key=TEXT` in UTF-8, or `keyhex=BYTES` for binary keys, and `database=NUMBER`.
+/// Parses the query parameters that name a key: `key=TEXT` in UTF-8 or `keyhex=BYTES` for a binary key, and
+/// optionally `database=NUMBER`.
 final class KeyQuery {
 
     private KeyQuery() {}
 
-    /// Parses the parameters.
+    /// Returns the key that the parameters name.
     ///
-    /// @throws IllegalArgumentException with a sentence that says what is missing
+    /// @throws IllegalArgumentException if a parameter is missing or invalid; the message is meant for the user
     static Key of(Query query) {
         String text = query.getOrElse("key", "");
         String hex = query.getOrElse("keyhex", "");

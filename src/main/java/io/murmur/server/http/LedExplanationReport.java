@@ -17,7 +17,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Creates the document that explains a key of a `raft` or `paxos` namespace.
+/// Builds the [Explanation] of a `raft` or `paxos` key for `/explain`, from the rows that the replicas returned.
+/// [ExplanationReport] does the same for leaderless keys.
 final class LedExplanationReport {
 
     private static final List<State> SHOWING = List.of(State.COMPARED, State.UNREADABLE);
@@ -32,7 +33,7 @@ final class LedExplanationReport {
     private final boolean isPaxos;
     private final List<NodeId> owners;
 
-    /// What a reader gets; null if the replicas have not shown that.
+    /// The row that a read would return, or null if the replies of the replicas do not determine it.
     private final @Nullable HeldRow valid;
 
     private LedExplanationReport(NodeView view, NodeView.Agreement agreement, NodeView.LedKey led) {
@@ -47,7 +48,7 @@ final class LedExplanationReport {
         this.valid = isPaxos ? rowOfMajority(report, owners) : rowOfLeader(report);
     }
 
-    /// Without an answer of the leader, it is the newest row.
+    /// Returns the leader's row. If the leader did not reply, returns the newest row of any replica.
     private static @Nullable HeldRow rowOfLeader(ShownKey report) {
         NodeId leader = report.leader();
         HeldRow ofLeader = leader == null ? null : report.held().get(leader);
@@ -58,7 +59,8 @@ final class LedExplanationReport {
                         .orElse(null);
     }
 
-    /// The newest version would not do. It may never be chosen, and a deleted key shows no version.
+    /// Returns the row that a majority of the replicas hold, or null if there is none. The newest version would be
+    /// the wrong choice: Paxos may never choose it, and a deleted key reports no version.
     private static @Nullable HeldRow rowOfMajority(ShownKey report, List<NodeId> owners) {
         List<HeldRow> rows = owners.stream()
                 .filter(owner -> report.held().containsKey(owner))
@@ -149,7 +151,8 @@ final class LedExplanationReport {
                 : "it is the newest that a replica has";
     }
 
-    /// Replicas answer one after the other, while clients write.
+    /// Compares a replica's row with [#valid]. A row can be newer or older without any fault, because the replicas
+    /// reply at different times while clients keep writing.
     private String stateOf(HeldRow row) {
         if (isPaxos) {
             return valid != null && row.isSame(valid) ? "current" : "different";

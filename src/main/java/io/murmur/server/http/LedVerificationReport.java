@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Creates the part of an audit's document that is about `raft` namespaces, or `paxos` namespaces.
+/// Builds the section of a [Verification] that covers either the `raft` namespaces or the `paxos` namespaces.
 final class LedVerificationReport {
 
     private final Names names;
@@ -36,9 +36,9 @@ final class LedVerificationReport {
                         : Verdict.INCOMPLETE;
     }
 
-    /// Returns null if there is no partition of that protocol.
+    /// Builds the section for one protocol. Returns null if no partition uses that protocol.
     ///
-    /// @param withAll whether to list partitions that agree, too
+    /// @param withAll whether to also list the partitions whose replicas agree
     @Nullable
     LedVerification of(List<NodeView.LedPartition> all, ReplicationProtocol protocol, boolean withAll) {
         List<NodeView.LedPartition> led = all.stream()

@@ -6,7 +6,8 @@ import java.net.NetworkInterface;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 
-/// Recognises requests from the machine on which the node runs. Who can send these could also change its data.
+/// Recognises requests that come from the node's own machine. Such requests may change the cluster, because a user
+/// with access to that machine could also change the node's data directly.
 final class LocalRequests {
 
     private LocalRequests() {}

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Names of nodes and constants for people.
+/// Converts node ids and enum constants to human-readable names.
 final class Names {
 
     private final Map<NodeId, String> names = new TreeMap<>();
@@ -19,12 +19,12 @@ final class Names {
         }
     }
 
-    /// The name of a node, or its id if the name is unknown.
+    /// Returns the name of a node, or its id if the name is unknown.
     String of(NodeId node) {
         return names.getOrDefault(node, node.toString());
     }
 
-    /// The name of a constant as lower-case words.
+    /// Returns the name of a constant as lower-case words, separated by spaces.
     static String words(Enum<?> constant) {
         return String.join(" ", List.of(constant.name().toLowerCase(Locale.ROOT).split("_", -1)));
     }

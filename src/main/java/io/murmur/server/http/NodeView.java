@@ -21,27 +21,30 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What this node knows of itself and of other nodes. Implemented by the node. Thread-safe and cheap. Only
-/// [#verify], [#explain] and [#cutsWithFates] ask other nodes or read from the disk.
+/// The HTTP server's view of the node: what the node knows about itself and about the other nodes. The `node` package
+/// implements this interface.
+///
+/// All methods are thread-safe. Most are cheap: only [#verify], [#explain] and [#cutsWithFates] contact other nodes
+/// or read from the disk.
 public interface NodeView {
 
-    /// The states of a node, in order.
+    /// The states of a node, in the order in which it passes through them.
     enum State {
-        /// It belongs to no cluster yet, and waits for the other configured nodes.
+        /// The node is not in a cluster yet, and waits for the other configured nodes.
         FORMING,
-        /// It reads its data directory.
+        /// The node is reading its data directory.
         RECOVERING,
-        /// It serves.
+        /// The node serves requests.
         READY,
-        /// It was told to stop, and finishes running operations.
+        /// The node was asked to stop, and is finishing the operations in flight.
         STOPPING,
-        /// It will not serve. An operator has to act.
+        /// The node refuses to serve until an operator intervenes.
         REFUSED
     }
 
-    /// Whether a node serves.
+    /// Whether a node serves requests.
     ///
-    /// @param detail what it waits for, or why it refuses and what to do, as a sentence
+    /// @param detail a message that says what the node is waiting for, or why it refuses to serve and what to do
     record Readiness(State state, String detail) {
 
         public boolean isReady() {
@@ -51,15 +54,16 @@ public interface NodeView {
 
     /// The identity of this node.
     ///
-    /// @param name its configured name
-    /// @param boot number of this start
-    /// @param version of Murmur
+    /// @param name the configured name of the node
+    /// @param boot the number that identifies this start of the node
+    /// @param version the version of Murmur
     record Identity(String name, NodeId id, long incarnation, long boot, String version) {}
 
-    /// The settings that all nodes of a cluster share.
+    /// The settings that all nodes of a cluster have agreed on.
     ///
-    /// @param settingsVersion rises with every change of the namespaces
-    /// @param overruled sentences about settings in this node's configuration that differ and have no effect
+    /// @param settingsVersion a number that increases with every change of the namespaces
+    /// @param overruled messages about settings in this node's configuration that differ from the cluster's, and so
+    ///     have no effect
     record Agreement(
             ClusterId cluster,
             long settingsVersion,
@@ -71,21 +75,22 @@ public interface NodeView {
         }
     }
 
-    /// The port for Redis clients without support for Redis Cluster; 0 if there is none.
+    /// Returns the plain port, which serves Redis clients without support for Redis Cluster, or 0 if there is none.
     int singlePort();
 
-    /// A configured node or member, this one included.
+    /// A member of the cluster or a configured node. This node is listed too.
     ///
-    /// @param id null if it was never heard of
-    /// @param address host and port for other nodes; empty while unknown
-    /// @param redisServer host and port for Redis clients; empty while unknown
-    /// @param httpServer host and port of its HTTP server; empty while unknown
-    /// @param reachable whether this node has heard of it recently; always true for this node
-    /// @param answers whether its replicas answer and acknowledge, according to its last heartbeat; false if its
-    ///     data directory lost data
-    /// @param forMillis how long that has been so
-    /// @param pekko its state in the Pekko cluster in lower case, "none" if it is not a member
-    /// @param heard its last report by gossip; null if none has arrived
+    /// @param id the id of the node; null if this node has never heard from it
+    /// @param address the host and port that other nodes connect to; empty while unknown
+    /// @param redisServer the host and port for Redis clients; empty while unknown
+    /// @param httpServer the host and port of the HTTP server; empty while unknown
+    /// @param reachable whether this node has heard from the node recently; always true for this node
+    /// @param answers whether the node's replicas serve reads and acknowledge writes, according to its last
+    ///     heartbeat; false if its data directory has lost data
+    /// @param forMillis how long the node has been reachable or unreachable
+    /// @param pekko the node's state in the Pekko cluster, in lower case; "none" if it is not a member of the Pekko
+    ///     cluster
+    /// @param heard the last report that arrived from the node by gossip; null if none has arrived
     record Member(
             @Nullable NodeId id,
             String name,
@@ -98,15 +103,18 @@ public interface NodeView {
             String pekko,
             NodeStatus.@Nullable Heard heard) {}
 
-    /// The result of an audit, and how long ago this node last held the same data as all its peers.
+    /// The result of an audit, which compares the replicas of some partitions.
     ///
-    /// @param led what the comparison of `raft` partitions has come to
+    /// @param report the result for the leaderless partitions
+    /// @param led the results for the partitions of `raft` and `paxos` namespaces
+    /// @param seconds the duration of the audit
+    /// @param agreementAgeSeconds the time since this node last held the same data as all its peers
     record Audited(AuditReport report, List<LedPartition> led, double seconds, double agreementAgeSeconds) {
         public Audited {
             led = List.copyOf(led);
         }
 
-        /// The results of two replication models together. Only one of them compares leaderless partitions.
+        /// Combines the results of two replication models. Only one of the models compares leaderless partitions.
         public Audited plus(Audited other) {
             return new Audited(
                     other.report.equals(AuditReport.EMPTY) ? report : other.report,
@@ -116,54 +124,59 @@ public interface NodeView {
         }
     }
 
-    /// A partition of a `raft` or `paxos` namespace.
+    /// The result of comparing the replicas of one partition of a `raft` or `paxos` namespace.
     ///
-    /// @param home the partition of the map whose replicas it has
+    /// @param home the partition in the partition map whose nodes hold the replicas
     record LedPartition(Namespace namespace, int home, ComparedReplicas found) {}
 
-    /// Asks all replicas of some partitions whether they hold the same data. Does not block; takes seconds.
+    /// Checks whether all replicas of some partitions hold the same data. This takes seconds, but the method does not
+    /// block.
     ///
-    /// @param partitions of this node's cluster
+    /// @param partitions the numbers of the partitions to check
     /// @param reads whether each replica also reads all its rows
-    /// @param ticket 0, or a random number with which the same call continues an unfinished comparison
-    /// @return fails with [io.murmur.leaderless.audit.AuditRefused], whose message is for users
+    /// @param ticket 0, or a random number; repeating the call with the same number continues an unfinished
+    ///     comparison
+    /// @return the result, or a failure with [io.murmur.leaderless.audit.AuditRefused], whose message is meant for
+    ///     users
     CompletionStage<Audited> verify(List<Integer> partitions, boolean reads, long ticket);
 
-    /// Asks all replicas of a key what they know of it. Does not block; takes one round trip.
+    /// Fetches the state of a key from all its replicas. This takes one round trip, but the method does not block.
     ///
-    /// @param isLocal whether to ask only the replica of this node, and to wait for no leader
-    /// @return fails with [io.murmur.leaderless.audit.AuditRefused], whose message is for users
+    /// @param isLocal whether to query only this node's replica, without waiting for a leader
+    /// @return the result, or a failure with [io.murmur.leaderless.audit.AuditRefused], whose message is meant for
+    ///     users
     CompletionStage<Explained> explain(Key key, boolean isLocal);
 
-    /// What the replicas know of a key.
+    /// The state of a key on its replicas.
     sealed interface Explained {}
 
-    /// A key of a leaderless namespace.
+    /// The state of a leaderless key.
     record MergedKey(KeyReport report) implements Explained {}
 
-    /// A key of a `raft` or `paxos` namespace.
+    /// The state of a `raft` or `paxos` key.
     ///
-    /// @param home the partition of the map whose replicas it has
+    /// @param home the partition in the partition map whose nodes hold the replicas
     record LedKey(int home, ShownKey shown) implements Explained {}
 
-    /// An outage, and the current state of its conflicting keys.
+    /// An outage, with the current state of the keys that were written on both sides of it.
     ///
-    /// @param fates in the order of the keys
+    /// @param fates the current state of each conflicting key, in the order of the outage's keys
     record SeenCut(Outage outage, List<ConflictOutcome> fates) {
         public SeenCut {
             fates = List.copyOf(fates);
         }
     }
 
-    /// The outages that this node has recorded, newest first. Reads the rows of conflicting keys. Does not block.
+    /// Returns the outages that this node has recorded, newest first. Reads the rows of their conflicting keys, but
+    /// does not block.
     CompletionStage<List<SeenCut>> cutsWithFates();
 
-    /// The outages that this node has recorded.
+    /// Returns the outages that this node has recorded.
     OutageHistory cuts();
 
     Readiness readiness();
 
-    /// Why this node makes no progress and has to be restarted; null while it works.
+    /// Returns the reason why this node makes no progress and must be restarted, or null while it works.
     @Nullable
     String stuck();
 
@@ -171,7 +184,7 @@ public interface NodeView {
 
     long uptimeMillis();
 
-    /// Null while this node belongs to no cluster.
+    /// Returns the settings of the cluster, or null while this node is not in a cluster.
     @Nullable
     Agreement agreement();
 
@@ -181,10 +194,11 @@ public interface NodeView {
 
     NodeStatus.Traffic traffic();
 
-    /// What clients have done recently. A call starts sampling, or keeps it running.
+    /// Returns the recent activity of clients. Each call starts command sampling or keeps it running.
     Activity activity();
 
-    /// Frames dropped since the start, by reason, including reasons that never occurred.
+    /// Returns the number of frames dropped since the node started, by reason. Every reason has an entry, even if its
+    /// count is 0.
     Map<String, Long> droppedFrames();
 
     NodeStatus.Disk disk();
@@ -193,27 +207,28 @@ public interface NodeView {
 
     NodeStatus.Clock clock();
 
-    /// The time that decides whether values have expired, in milliseconds since 1970.
+    /// Returns the time that decides whether values have expired, in milliseconds since 1970.
     long wallMillis();
 
-    /// Null while this node belongs to no cluster.
+    /// Returns the state of this node's data, or null while the node is not in a cluster.
     NodeStatus.@Nullable Integrity integrity();
 
-    /// Null while this node belongs to no cluster, or if there are no `raft` namespaces.
+    /// Returns the state of the `raft` and `paxos` partitions. Returns null while this node is not in a cluster, or
+    /// if there are no such namespaces.
     NodeStatus.@Nullable Led led();
 
-    /// Null while this node belongs to no cluster.
+    /// Returns the state of the numbered databases, or null while this node is not in a cluster.
     NodeStatus.@Nullable Databases databases();
 
-    /// Switches the numbered databases of the cluster on, for good.
+    /// Enables the numbered databases of the cluster. This cannot be undone.
     ///
-    /// @return false if not all nodes support them
+    /// @return false if some nodes do not support them
     boolean switchDatabasesOn();
 
-    /// Null while this node belongs to no cluster.
+    /// Returns the service for blocked transactions, or null while this node is not in a cluster.
     @Nullable
     TransactionService transactions();
 
-    /// Null if this node encrypts nothing.
+    /// Returns the state of this node's certificates, or null if the node does not use TLS.
     NodeStatus.@Nullable Certificates certificates();
 }

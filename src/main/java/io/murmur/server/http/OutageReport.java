@@ -8,7 +8,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Creates the document about outages that a node has recorded.
+/// Builds the [OutageDocument] for `/cuts`, which lists the outages that this node has recorded.
 final class OutageReport {
 
     private static final double MILLIS_PER_SECOND = 1_000;
@@ -27,7 +27,7 @@ final class OutageReport {
                         .toList());
     }
 
-    /// Without the keys.
+    /// Describes the outages with their counters, but without listing the conflicting keys.
     static List<OutageDocument.Seen> counts(OutageHistory cuts, Names names) {
         return cuts.newestFirst().stream()
                 .map(outage -> seen(outage, names, List.of()))

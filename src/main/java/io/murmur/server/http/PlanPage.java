@@ -14,9 +14,11 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.Query;
 import org.jspecify.annotations.Nullable;
 
-/// `/plan`: shows the members and what is planned; a POST request carries out an action of `murmur plan`. That is
-/// accepted only from the machine on which the node runs, and with the id of the cluster, which a web page in a browser
-/// there does not know.
+/// Handles `/plan`. A GET request returns the members of the cluster and the planned changes. A POST request executes
+/// an action of `murmur plan`.
+///
+/// A POST request must come from the node's own machine. It must also contain the cluster id, which a web page in a
+/// browser on that machine does not know.
 
 final class PlanPage {
 
@@ -36,7 +38,7 @@ final class PlanPage {
                     "This node belongs to no cluster yet; /health/ready says what it waits for. Send plans to another"
                             + " member.");
         } else if (request.method().equals(HttpMethods.GET)) {
-            // A draft is planned anew, which may take a while.
+            // Showing a draft recomputes its plan, which may be slow, so use another thread.
             return CompletableFuture.supplyAsync(() -> page(service.show()), Thread::startVirtualThread);
         } else if (!request.method().equals(HttpMethods.POST)) {
             return sentence(405, "Use GET to see the plan, POST to change it.");

@@ -4,17 +4,20 @@ import io.murmur.server.http.status.PlanDocument;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/// Shows and changes what is planned for the cluster. Thread-safe.
+/// Shows and changes the plan of the cluster, on behalf of [PlanPage]. Thread-safe.
 public interface PlanService {
 
-    /// The id of the cluster.
+    /// Returns the id of the cluster.
     String cluster();
 
     PlanDocument show();
 
-    /// What a node has to show to be admitted by this one.
+    /// Returns the token that a new node must present for this node to admit it.
     String joinToken();
 
-    /// Carries out an action of `murmur plan`. Fails with [io.murmur.cluster.plan.PlanRefused] if that is not possible.
+    /// Executes an action of `murmur plan`. The result fails with [io.murmur.cluster.plan.PlanRefused] if the action
+    /// is not possible.
+    ///
+    /// @param words the arguments of the action
     CompletionStage<PlanDocument> order(String action, List<String> words);
 }

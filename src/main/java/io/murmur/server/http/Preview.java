@@ -3,7 +3,8 @@ package io.murmur.server.http;
 import io.murmur.machine.Key;
 import java.util.HexFormat;
 
-/// Bytes as printable text: ASCII as it is, all other bytes as `\xNN`.
+/// Formats keys and values as printable text. Printable ASCII characters stay as they are. The backslash and all
+/// other bytes become `\xNN`.
 final class Preview {
 
     private static final int BYTES_MAX = 64;
@@ -12,18 +13,18 @@ final class Preview {
 
     private Preview() {}
 
-    /// The first bytes.
+    /// Formats the first [#BYTES_MAX] bytes.
     static String of(byte[] bytes) {
         return text(bytes, Math.min(bytes.length, BYTES_MAX));
     }
 
-    /// A key, with its database if that is not 0.
+    /// Formats a key, followed by its database unless that is database 0.
     static String of(Key key) {
         String name = ofName(key);
         return key.database() == 0 ? name : name + " (database " + key.database() + ")";
     }
 
-    /// A key without its database.
+    /// Formats a key without its database.
     static String ofName(Key key) {
         return text(key.name(), key.name().length);
     }

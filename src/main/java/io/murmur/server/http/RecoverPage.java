@@ -11,9 +11,13 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.Query;
 import org.jspecify.annotations.Nullable;
 
-/// `/recover`: shows what data this node has left, and whether all other nodes except the given ones may be declared
-/// lost. A POST request declares them lost. It is accepted only from the machine on which the node runs: a user with
-/// access to that machine could also delete the data.
+/// Handles `/recover`, which `murmur recover` uses after data directories were lost.
+///
+/// A GET request returns what data this node has left. With the parameter `nodes`, it checks whether all nodes except
+/// the listed ones may be declared lost. A POST request declares them lost.
+///
+/// A POST request must come from the node's own machine, because a user with access to that machine could also delete
+/// the data.
 final class RecoverPage {
 
     static final String PATH = "/recover";
@@ -35,7 +39,7 @@ final class RecoverPage {
             return HttpRoutes.sentence(
                     503, "This node belongs to no cluster yet; /health/ready says what it waits for.");
         } else if (!isMeant && !request.method().equals(HttpMethods.GET)) {
-            return HttpRoutes.sentence(405, "Use GET to judge, POST to declare.");
+            return HttpRoutes.sentence(405, "Use GET to check a recovery, POST to declare nodes lost.");
         } else if (isMeant && !LocalRequests.isFromHere(request)) {
             return HttpRoutes.sentence(
                     403,

@@ -4,20 +4,22 @@ import io.murmur.server.http.status.RecoveryDocument;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Lets an operator declare which data directories are left. Thread-safe.
+/// Lets an operator declare which nodes still have their data directories, so that the cluster can recover without
+/// the others. [RecoverPage] calls it. Thread-safe.
 public interface RecoveryService {
 
-    /// What data this node has left.
+    /// Returns what data this node has left.
     RecoveryDocument remains();
 
-    /// The same, with what a recovery still waits for. Blocks while it tries to read from all partitions.
+    /// Returns the same as [#remains], and also what a recovery is still waiting for. Blocks while it tries to read
+    /// from all partitions.
     RecoveryDocument progress();
 
-    /// Checks whether all nodes except the given ones may be declared lost, and does so if requested.
+    /// Checks whether all nodes except the given ones may be declared lost, and optionally declares them lost.
     ///
-    /// @param left names of the remaining nodes
-    /// @param isMeant false to check only
-    /// @return null on success; otherwise a sentence that says what prevents it
+    /// @param left the names of the remaining nodes
+    /// @param isMeant true to declare the other nodes lost, false to only check
+    /// @return null on success, or else a message that says what prevents it
     @Nullable
     String declare(List<String> left, boolean isMeant);
 }

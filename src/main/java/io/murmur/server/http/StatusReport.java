@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Creates the status document of a node.
+/// Builds the [NodeStatus] document for `/status`.
 final class StatusReport {
 
     private static final double MILLIS_PER_SECOND = 1000;
@@ -35,7 +35,9 @@ final class StatusReport {
         this.members = view.members();
     }
 
-    /// @param withPartitions whether to list each partition
+    /// Returns the current status of the node.
+    ///
+    /// @param withPartitions whether to list every partition
     static NodeStatus of(NodeView view, boolean withPartitions) {
         return new StatusReport(view).make(withPartitions);
     }
@@ -159,7 +161,7 @@ final class StatusReport {
                 owned, ownedFirst, byAvailable, lacking == 0 ? null : lacking, withEach ? each : null);
     }
 
-    /// The nodes whose replicas are available to this one.
+    /// Returns the nodes whose replicas are available to this node.
     static Set<NodeId> availableNodes(NodeView view) {
         return new StatusReport(view).availableNodes();
     }

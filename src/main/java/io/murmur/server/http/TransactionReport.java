@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Describes the transactions that are blocked at the moment of its creation. Immutable.
+/// A snapshot of the blocked transactions, from which this class builds the documents for `/transactions` and
+/// `/status`. Immutable.
 final class TransactionReport {
 
     private static final double MILLIS_PER_SECOND = 1000;
@@ -38,7 +39,7 @@ final class TransactionReport {
                 blocked.stream().map(one -> describe(one, null)).toList());
     }
 
-    /// One entry for each coordinator and namespace, so that `/status` stays small.
+    /// Returns one entry per coordinator and namespace rather than per transaction, so that `/status` stays small.
     List<NodeStatus.BlockedTransactions> summary() {
         Map<List<String>, NodeStatus.BlockedTransactions> entries = new LinkedHashMap<>();
         for (TransactionService.Blocked one : blocked) {
@@ -52,15 +53,15 @@ final class TransactionReport {
         return List.copyOf(entries.values());
     }
 
-    /// The nodes that have this name or id.
+    /// Returns the nodes that have this name or id.
     Set<NodeId> nodesCalled(String nameOrId) {
         return Stream.concat(names.keySet().stream(), blocked.stream().map(TransactionReport::coordinatorOf))
                 .filter(node -> nameOf(node).equals(nameOrId) || node.toString().equals(nameOrId))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /// The transactions that have an outcome. Those that became blocked after this report was created come last, and
-    /// have neither a namespace nor groups.
+    /// Describes the transactions in `outcomes`. Transactions that became blocked after this snapshot was taken come
+    /// last, without a namespace or groups.
     TransactionsDocument resolved(Map<TransactionId, Resolution> outcomes) {
         Map<TransactionId, Resolution> rest = new LinkedHashMap<>(outcomes);
         List<TransactionsDocument.Transaction> all = new ArrayList<>();

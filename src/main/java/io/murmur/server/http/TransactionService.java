@@ -8,21 +8,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
-/// The blocked transactions of the cluster, as far as this node has heard of them. Implemented by the node.
-/// Thread-safe; no method blocks.
+/// Lists and resolves the blocked transactions of the cluster that this node knows about. The `node` package
+/// implements this interface. It is thread-safe, and no method blocks.
 public interface TransactionService {
 
-    /// A two-phase transaction that waits for its coordinator.
+    /// A two-phase transaction that is waiting for its coordinator.
     ///
-    /// @param ageMillis time since this node first heard of that
+    /// @param ageMillis the time since this node first learned that the transaction is blocked
     record Blocked(TransactionHeader header, String namespace, long ageMillis) {}
 
     List<Blocked> blocked();
 
-    /// The names of the members, of lost members, and of those that have left since this node started. A replaced
-    /// node and its successor may have the same name.
+    /// Returns the names of the members, of lost members, and of members that have left since this node started. A
+    /// replaced node and its replacement may have the same name.
     Map<NodeId, String> names();
 
-    /// Ends the blocked transactions of a coordinator by their votes.
+    /// Commits or aborts each blocked transaction of a coordinator, according to the votes of its participants.
     CompletionStage<Map<TransactionId, Resolution>> resolve(NodeId coordinator);
 }

@@ -13,8 +13,11 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.Query;
 
-/// `/transactions`: lists the blocked transactions. A POST request resolves those of one node. It is accepted only from
-/// the machine on which this node runs, and with the id of the cluster, which a web page in a browser does not know.
+/// Handles `/transactions`. A GET request lists the blocked transactions. A POST request resolves the blocked
+/// transactions of one coordinator.
+///
+/// A POST request must come from the node's own machine. It must also contain the cluster id, which a web page in a
+/// browser on that machine does not know.
 final class TransactionsPage {
 
     static final String PATH = "/transactions";

@@ -16,7 +16,8 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Creates the document about an audit.
+/// Builds the [Verification] document for `/verify` from the result of an audit, which compares the replicas of
+/// partitions.
 final class VerificationReport {
 
     private final NodeView view;
@@ -29,8 +30,10 @@ final class VerificationReport {
         this.names = new Names(view.members());
     }
 
-    /// @param reads whether rows were read
-    /// @param withAll whether to list partitions whose replicas hold the same data, too
+    /// Returns the document for an audit result.
+    ///
+    /// @param reads whether the replicas read all their rows
+    /// @param withAll whether to also list the partitions whose replicas hold the same data
     Verification of(NodeView.Audited audited, boolean reads, boolean withAll) {
         AuditReport report = audited.report();
         Map<String, Integer> byVerdict = new TreeMap<>();

@@ -6,12 +6,12 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.pekko.http.javadsl.model.Query;
 
-/// The parameters of an audit.
+/// The query parameters of `/verify`.
 ///
-/// @param partitions to verify
+/// @param partitions the partitions to verify
 /// @param reads whether each replica also reads all its rows
-/// @param all whether to list partitions whose replicas hold the same data, too
-/// @param ticket see [NodeView#verify]
+/// @param all whether to also list the partitions whose replicas hold the same data
+/// @param ticket identifies an unfinished comparison to continue; see [NodeView#verify]
 record VerifyQuery(List<Integer> partitions, boolean reads, boolean all, long ticket) {
 
     private static final Pattern RANGE = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?");
@@ -22,7 +22,7 @@ record VerifyQuery(List<Integer> partitions, boolean reads, boolean all, long ti
 
     /// Parses the parameters.
     ///
-    /// @param count number of partitions of the cluster
+    /// @param count the number of partitions in the cluster
     static VerifyQuery of(Query query, int count) {
         return new VerifyQuery(
                 range(query.getOrElse("partitions", "0-" + (count - 1)), count),

@@ -11,19 +11,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// A page, script or style sheet in the jar.
+/// An HTML page, script, style sheet or image that is packaged in the jar.
 ///
-/// @param mediaType for the header `Content-Type`
+/// @param mediaType the value for the header `Content-Type`
 public record WebFile(String mediaType, String text) {
 
-    /// Pages show keys and values of clients. With this header, even one that became markup could run no script and
-    /// load nothing.
+    /// The value for the header `Content-Security-Policy`. The pages display keys and values that clients have
+    /// written. Even if a browser interpreted one of them as markup, this policy would keep it from running a script
+    /// or loading content from elsewhere.
     public static final String POLICY =
             "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
     private static final String CHARTS_VERSION = "/META-INF/maven/org.webjars.npm/uplot/pom.properties";
 
-    /// A path cannot lead out of these folders.
+    /// The paths that may be served. The pattern ensures that a path cannot escape from these directories.
     private static final Pattern PATH = Pattern.compile("(?:dashboard|playground|lab)/[a-z-]+\\.(html|js|css|svg)");
 
     private static final Map<String, String> CHART_FILES =
@@ -35,7 +36,7 @@ public record WebFile(String mediaType, String text) {
             "css", "text/css; charset=utf-8",
             "svg", "image/svg+xml");
 
-    /// The file at a path such as `dashboard/main.js`; null if there is none.
+    /// Returns the file at a path such as `dashboard/main.js`, or null if there is none.
     public static @Nullable WebFile find(String path) {
         Matcher matcher = PATH.matcher(path);
         if (!matcher.matches()) {

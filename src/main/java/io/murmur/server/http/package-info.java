@@ -1,9 +1,14 @@
-/// The HTTP server: what people, probes and collectors of metrics ask a node. It shows; it changes nothing.
+/// The HTTP server of a node. It serves `bin/murmur`, the dashboard, health probes and metrics collectors.
 ///
-/// Readiness is local: were it tied to the cluster's health, an outage would empty the service and make itself worse.
-/// Entry: [io.murmur.server.http.HttpServer]. What it shows comes through [io.murmur.server.http.NodeView], which the
-/// node implements and answers from memory, so nothing here waits. What is not here: reading and writing of keys, and
-/// any command.
+/// Most paths only report on the node or the cluster. POST requests to `/plan`, `/recover`, `/transactions` and
+/// `/databases` change the cluster, and are accepted only from the node's own machine. Redis commands are not
+/// available over HTTP.
+///
+/// Readiness depends only on the node itself. If it depended on the health of the cluster, a partial outage would
+/// make a load balancer remove every node, and so become a total outage.
+///
+/// Start reading at [io.murmur.server.http.HttpServer]. The data comes from [io.murmur.server.http.NodeView], which
+/// the node implements mostly from memory, so the server's threads do not wait for it.
 @NullMarked
 package io.murmur.server.http;
 

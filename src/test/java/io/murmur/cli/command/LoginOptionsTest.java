@@ -198,7 +198,7 @@ final class LoginOptionsTest {
         assertEquals(ExitCode.FAILURE, run(Map.of()));
         assertTrue(output.contains("answers HTTP 401: This page needs a user and a password"), output);
         assertEquals(ExitCode.FAILURE, run(Map.of(VARIABLE, "wrong"), "--user", "ops"));
-        assertTrue(output.contains("User or password are wrong"), output);
+        assertTrue(output.contains("The user name or password is wrong"), output);
         assertEquals(ExitCode.USAGE, run(Map.of(), "--user", "ops"));
         assertTrue(output.contains("set MURMUR_PASSWORD, or name a --password-file"), output);
         assertEquals(ExitCode.USAGE, run(Map.of(), "--password-file", folder.toString()));

@@ -104,7 +104,7 @@ final class StatusCommandTest {
     void warnsOfCorruptRows() {
         views.get(2).have(new NodeStatus.Integrity(0.5, 0, 60, 3));
         assertEquals(0, run(PATIENCE, "--address", "127.0.0.1:" + ports.get(0)));
-        assertTrue(output.contains("! c has met rows that are not as they were written, 3 times"), output);
+        assertTrue(output.contains("! c has read corrupt rows 3 times"), output);
     }
 
     @Test

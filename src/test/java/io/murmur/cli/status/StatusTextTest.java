@@ -133,7 +133,9 @@ final class StatusTextTest {
         b.have(new NodeStatus.Clock(0, 0.5, 90.02));
         String text = StatusText.text(picture(told(a), told(b), told(c)));
         assertTrue(
-                text.contains("the clock of a runs 90.0 s behind its peers'; from 500 ms on it refuses writes"), text);
+                text.contains("the clock of a runs 90.0 s behind its peers'; it refuses writes at a difference of"
+                        + " 500 ms"),
+                text);
         assertTrue(text.contains("b finds clocks 90.0 s apart and cannot tell which is right"), text);
     }
 

@@ -118,7 +118,7 @@ final class HttpServerTest {
         HttpResponse<String> response = get(path);
         assertEquals(404, response.statusCode());
         assertEquals(
-                "There is nothing at this path; there is /health/live, /health/ready, /status, /verify, /explain,"
+                "There is no page at this path. The pages are /health/live, /health/ready, /status, /verify, /explain,"
                         + " /cuts, /databases, /recover, /plan, /transactions, /metrics, /overview, /commands, and the"
                         + " dashboard at /.\n",
                 response.body());
@@ -130,7 +130,7 @@ final class HttpServerTest {
         HttpResponse<String> response = send(request("/status").method(method, HttpRequest.BodyPublishers.noBody()));
         assertEquals(405, response.statusCode());
         assertEquals("GET, HEAD", response.headers().firstValue("allow").orElseThrow());
-        assertEquals(method + " is not allowed: this server only shows; use GET or HEAD.\n", response.body());
+        assertEquals(method + " is not allowed: this path is read-only; use GET or HEAD.\n", response.body());
     }
 
     @Test
@@ -183,7 +183,7 @@ final class HttpServerTest {
         view.breakKeys();
         HttpResponse<String> response = get("/status");
         assertEquals(500, response.statusCode());
-        assertEquals("This page failed; the log of the node says why.\n", response.body());
+        assertEquals("The request failed. See the log of the node for the cause.\n", response.body());
         assertEquals(200, get("/health/live").statusCode());
     }
 

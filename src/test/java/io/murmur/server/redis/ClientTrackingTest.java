@@ -185,7 +185,7 @@ final class ClientTrackingTest {
     void refusesTooManyPrefixes() throws IOException {
         try (TrackingClient reader = new TrackingClient(server.connect(), 3)) {
             String reply = reader.ask("CLIENT TRACKING ON BCAST" + " PREFIX a".repeat(400));
-            assertTrue(reply.startsWith("-ERR the prefixes of a connection may take"), reply);
+            assertTrue(reply.startsWith("-ERR the prefixes of a connection are limited to"), reply);
         }
     }
 

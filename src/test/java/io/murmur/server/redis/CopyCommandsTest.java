@@ -150,11 +150,11 @@ class CopyCommandsTest {
     @Test
     void failedRenameSaysWhatRemains() {
         fail(Failure.OVERLOADED, put -> put.mutation() instanceof Mutation.Delete && put.past() != null);
-        assertFails("UNKNOWN the new key is written", () -> jedis.rename("text", "new"));
+        assertFails("UNKNOWN the new key was written", () -> jedis.rename("text", "new"));
         assertEquals(held("text"), held("new"));
 
         fail(Failure.OVERLOADED, put -> put.mutation() instanceof PutElements);
-        assertFails("UNKNOWN the key that is written to may hold nothing", () -> jedis.rename("set", "new"));
+        assertFails("UNKNOWN the target key may be empty", () -> jedis.rename("set", "new"));
         assertEquals(Set.of("a", "b"), jedis.smembers("set"));
         assertFalse(jedis.exists("new"));
 
@@ -218,7 +218,7 @@ class CopyCommandsTest {
             })
     void refusesToRestoreUnsupportedTypes(String dump) {
         assertFails(
-                "NOTSUPPORTED the payload holds a ",
+                "NOTSUPPORTED the payload contains a ",
                 () -> jedis.restore("new", 0, HexFormat.of().parseHex(dump)));
         assertFalse(jedis.exists("new"));
     }

@@ -112,7 +112,7 @@ class LatencyChecksTest {
         try (ServerFixture fixture = new ServerFixture(RedisServerSettings.loopback(), ServerFixture.memory());
                 RawClient client = fixture.connect()) {
             assertTrue(client.ask("KV.DELAYS", "KV.DELAYS", "PING").contains("does not measure itself"));
-            assertTrue(client.ask("KV.DELAYS", "SCAN", "0").contains("cannot carry out a SCAN"));
+            assertTrue(client.ask("KV.DELAYS", "SCAN", "0").contains("cannot measure SCAN"));
             assertEquals("PONG", client.ask("PING"));
         }
     }

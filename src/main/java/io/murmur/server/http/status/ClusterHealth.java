@@ -2,11 +2,12 @@ package io.murmur.server.http.status;
 
 import java.util.List;
 
-/// The health of a cluster in one sentence, as one node sees it. Immutable.
+/// A summary of the cluster's health, as one node sees it. Immutable.
 ///
-/// @param level healthy, warning or failing
-/// @param advice what to do; empty if nothing is needed
-/// @param warnings sentences about further problems
+/// @param level `healthy`, `warning` or `failing`
+/// @param sentence the summary, in one sentence
+/// @param advice what the operator should do; empty if no action is needed
+/// @param warnings messages about further problems
 public record ClusterHealth(String level, String sentence, String advice, List<String> warnings) {
 
     public ClusterHealth {

@@ -4,17 +4,17 @@ import io.murmur.machine.trace.Activity;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The document of `GET /commands`: the hot keys and slow commands of the clients of one node. Immutable.
+/// The response to `GET /commands`: the hot keys and slow commands of one node's clients. Immutable.
 ///
 /// In keys, bytes other than printable ASCII are shown as `\xNN`.
 ///
-/// @param sampledSeconds the length of the period that `hotKeys` describe; 0 if sampling has only just begun
-/// @param hotKeys the most frequent first
-/// @param slowCommands the newest first
+/// @param sampledSeconds the length of the period that `hotKeys` covers; 0 if sampling has only just begun
+/// @param hotKeys the most used keys, most frequent first
+/// @param slowCommands the slow commands, newest first
 public record CommandsDocument(
         int format, double sampledSeconds, List<HotKey> hotKeys, List<SlowCommand> slowCommands) {
 
-    /// The version of the document that this program writes.
+    /// The format version that this release writes.
     public static final int FORMAT = 1;
 
     public CommandsDocument {
@@ -27,8 +27,9 @@ public record CommandsDocument(
 
     /// An entry of the slow log.
     ///
-    /// @param at when it was answered, in ISO 8601
-    /// @param longestStep such as "majority at murmur-2"; null if it had no step
+    /// @param at the time of the reply, in ISO 8601
+    /// @param words the command name and its arguments
+    /// @param longestStep the step that took longest, such as "majority at murmur-2"; null if no steps were recorded
     public record SlowCommand(
             String at,
             List<String> words,

@@ -7,27 +7,27 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What the replicas of a key know of it, and what clients see. Immutable.
+/// The response to `GET /explain`: the state of a key on each replica, and what clients see as a result. Immutable.
 ///
-/// An event is named by its writer and the writer's counter, such as `murmur-1/57`. Ids and digests are
-/// hexadecimal. Bytes other than printable ASCII are shown as `\xNN`.
+/// An event (one write) is identified by its writer and the writer's counter, such as `murmur-1/57`. Ids and digests
+/// are hexadecimal. Bytes other than printable ASCII are shown as `\xNN`.
 ///
-/// @param format version of this document
-/// @param node the node that was asked
-/// @param at when, by the clock of that node, in ISO 8601
-/// @param database of the key
-/// @param owners names of the replicas, preferred first
-/// @param type as clients see it: string, set, hash, sorted set, nothing or [#UNDECIDED]; null from older
-///     versions
+/// @param format the format version of this document
+/// @param node the node that handled the request
+/// @param at the time of the request by that node's clock, in ISO 8601
+/// @param database the database of the key
+/// @param owners the names of the replicas, in order of preference
+/// @param type the type that clients see: `string`, `set`, `hash`, `sorted set`, `nothing` or [#UNDECIDED]; null if
+///     an older release wrote the document
 /// @param shown the first bytes of the value that clients see; null if there is none
-/// @param why clients see it
-/// @param versions events that are alive at some replica: writes and deletes that nothing known there has
-///     superseded; of a collection the first elements only
-/// @param more number of further elements
-/// @param replicas what each replica holds that answered
-/// @param silent replicas that did not answer
-/// @param declined replicas that refused to answer, and why
-/// @param led for keys of `raft` and `paxos` namespaces, which have no versions; else null
+/// @param why the reason why clients see that value
+/// @param versions the writes and deletes that at least one replica holds and has not seen superseded. For a
+///     collection, only the first elements are listed.
+/// @param more the number of elements that are not listed
+/// @param replicas the state of each replica that replied
+/// @param silent the replicas that did not reply
+/// @param declined the replicas that declined the request, each with its reason
+/// @param led the details of a `raft` or `paxos` key, which has no `versions`; null for a leaderless key
 public record Explanation(
         int format,
         String node,
@@ -49,13 +49,13 @@ public record Explanation(
         Map<String, String> declined,
         @Nullable Led led) {
 
-    /// The version of the document that this program writes.
+    /// The format version that this release writes.
     public static final int FORMAT = 1;
 
-    /// The conflict rule of a `paxos` namespace.
+    /// The conflict rule that is reported for a `paxos` namespace.
     public static final String BY_MAJORITY = "a majority decides";
 
-    /// The type of a `paxos` key for which no majority has shown the same value.
+    /// The type that is reported for a `paxos` key if no majority of its replicas returned the same value.
     public static final String UNDECIDED = "undecided";
 
     public Explanation {
@@ -67,23 +67,23 @@ public record Explanation(
         declined = Collections.unmodifiableMap(new TreeMap<>(declined));
     }
 
-    /// What there is to say of a key of a `raft` or `paxos` namespace.
+    /// The details of a `raft` or `paxos` key.
     ///
-    /// @param leader name of the node that leads; null if nobody knows it, and with Paxos
-    /// @param agree false if replicas differ without a write that explains it
-    /// @param rows what the replicas hold, sorted by name
+    /// @param leader the name of the leader; null if the leader is unknown, and for `paxos`
+    /// @param agree false if the replicas differ and no write explains the difference
+    /// @param rows the row of each replica, sorted by the name of the replica
     public record Led(@Nullable String leader, boolean agree, List<Row> rows) {
         public Led {
             rows = List.copyOf(rows);
         }
     }
 
-    /// The row of one replica, beside what [Replica] says of it.
+    /// The row of one replica. It complements the [Replica] entry of the same node.
     ///
-    /// @param entry the log entry that has written it, or the version of its register; 0 if the key does not exist
-    ///     there
-    /// @param expires when, in ISO 8601; null if it does not
-    /// @param value the first bytes of a string; null for other types, and from older versions
+    /// @param entry the index of the log entry that wrote the row, or the version of the Paxos register; 0 if the
+    ///     replica does not have the key
+    /// @param expires the expiry time in ISO 8601; null if the key does not expire
+    /// @param value the first bytes of a string; null for other types, or if an older release wrote the document
     public record Row(
             String owner,
             long entry,
@@ -92,24 +92,29 @@ public record Explanation(
 
     /// The settings of the key's namespace.
     ///
-    /// @param conflict siblings, last writer, that a leader decides, or [#BY_MAJORITY]
+    /// @param owners the number of replicas (N)
+    /// @param writeOwners the write quorum (W)
+    /// @param readOwners the read quorum (R)
+    /// @param conflict how concurrent writes are resolved: `siblings`, `last writer`, `a leader decides` or
+    ///     [#BY_MAJORITY]
     public record Rules(String name, int owners, int writeOwners, int readOwners, String conflict) {}
 
-    /// A write or delete of the key or of an element.
+    /// A write or delete of the key or of one of its elements.
     ///
-    /// @param event its name
+    /// @param event the id of the event, such as `murmur-1/57`
     /// @param writer the node that coordinated the write
-    /// @param incarnation of the writer
-    /// @param time wall time of the event, by the writer's clock
-    /// @param operation id of the client's operation
-    /// @param kind value, delete, "added in all", an expiry; of collections "member" or "field" with its name, or
-    ///     "removal of elements"; then "until" with its expiry, if there is one
-    /// @param bytes length of the value
-    /// @param preview first bytes of the value; the score of a member
-    /// @param heldBy replicas at which it is alive
-    /// @param supersededAt replicas that have a newer event instead
-    /// @param missingAt replicas that have not received it
-    /// @param fate what clients see of it
+    /// @param incarnation the incarnation of the writer
+    /// @param time the time of the event, by the writer's clock
+    /// @param operation the id of the client's operation
+    /// @param kind what was written: "value", "delete", "added in all" or an expiry. In a collection it is "member"
+    ///     or "field" with the name, or "removal of elements". If the value expires, "until" and the expiry time
+    ///     follow.
+    /// @param bytes the length of the value
+    /// @param preview the first bytes of the value, or the score of a member
+    /// @param heldBy the replicas that hold this event as a current version
+    /// @param supersededAt the replicas at which a newer event has superseded this event
+    /// @param missingAt the replicas that have not received this event
+    /// @param fate the effect of this event on what clients see
     public record Version(
             String event,
             String writer,
@@ -130,18 +135,22 @@ public record Explanation(
         }
     }
 
-    /// What one replica holds.
+    /// The state of the key on one replica.
     ///
-    /// @param state current, behind (it lacks an event that is alive elsewhere), absent or unreadable; in `raft`
-    ///     and `paxos` namespaces different instead of behind
-    /// @param digest of its object; empty if there is none
-    /// @param knows for each writer the last event that this object accounts for
-    /// @param lost events that the replica has applied, but whose object it does not know; if there are many, the
-    ///     last entry is the number of the others
-    /// @param eventsApplied in the whole partition; in `raft` namespaces the last log entry that it has applied
-    /// @param came how the object came to this replica: written, sent, brought, fetched or restored
-    ///     ([io.murmur.leaderless.replica.event.Provenance.Way]); null if not recorded
-    /// @param cameAt when, by the clock of the replica, in ISO 8601; null if not recorded
+    /// @param owner the name of the replica's node
+    /// @param state `current`, `behind` (the replica lacks an event that another replica holds), `absent` or
+    ///     `unreadable`. In `raft` and `paxos` namespaces, `different` takes the place of `behind`. A `raft` replica
+    ///     can also be `newer` or `older`.
+    /// @param digest the digest of the replica's object; empty if it has none
+    /// @param knows the last event of each writer that the object's context covers
+    /// @param lost the events that the replica has applied but that are missing from its object. If there are many,
+    ///     the last entry gives the number of those that are not listed.
+    /// @param eventsApplied the number of events that the replica has applied in the whole partition; for `raft`, the
+    ///     index of the last applied log entry
+    /// @param came how the object reached this replica: `written`, `sent`, `brought`, `fetched` or `restored` (see
+    ///     [io.murmur.leaderless.replica.event.Provenance.Way]); null if this was not recorded
+    /// @param cameAt when the object reached this replica, by the replica's clock, in ISO 8601; null if this was not
+    ///     recorded
     public record Replica(
             String owner,
             String state,

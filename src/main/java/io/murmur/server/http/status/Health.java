@@ -1,8 +1,8 @@
 package io.murmur.server.http.status;
 
-/// The document of `GET /health/ready`. It is about this node only, whatever the state of the others.
+/// The response to `GET /health/ready`. It describes only this node, regardless of the state of the other nodes.
 ///
-/// @param ready whether it serves
-/// @param state forming, recovering, ready, stopping or refused
-/// @param detail a sentence about the state
+/// @param ready whether the node serves requests
+/// @param state `forming`, `recovering`, `ready`, `stopping` or `refused`
+/// @param detail a message that explains the state
 public record Health(boolean ready, String state, String detail) {}

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What a [Verification] says of `raft` namespaces, or of `paxos` namespaces. Immutable.
+/// The section of a [Verification] that covers either the `raft` namespaces or the `paxos` namespaces. Immutable.
 ///
-/// Their verdicts are agreed, incomplete, damaged and different.
+/// The possible verdicts are `agreed`, `incomplete`, `damaged` and `different`.
 ///
-/// @param rows number of rows that were compared; 0 if no rows were read
-/// @param byVerdict number of partitions by verdict
-/// @param partitions those that do not agree; all of them on request
+/// @param rows the number of rows that were compared; 0 if no rows were read
+/// @param byVerdict the number of partitions with each verdict
+/// @param partitions the partitions whose verdict is not `agreed`, or all partitions if the request asked for them
 public record LedVerification(long rows, Map<String, Integer> byVerdict, List<Partition> partitions) {
 
     public LedVerification {
@@ -19,11 +19,11 @@ public record LedVerification(long rows, Map<String, Integer> byVerdict, List<Pa
         partitions = List.copyOf(partitions);
     }
 
-    /// One partition.
+    /// The result for one partition of one namespace.
     ///
-    /// @param partition the partition of the cluster whose replicas it has
-    /// @param finished false if there was not enough time for all rows
-    /// @param keys differing keys, up to a maximum number
+    /// @param partition the partition in the partition map whose nodes hold the replicas
+    /// @param finished false if the time ran out before all rows were compared
+    /// @param keys the keys that differ between replicas, up to a limit
     public record Partition(
             int partition,
             String namespace,
@@ -38,24 +38,24 @@ public record LedVerification(long rows, Map<String, Integer> byVerdict, List<Pa
         }
     }
 
-    /// One replica.
+    /// The state of one replica.
     ///
-    /// @param state compared, silent, without leader, behind, fetching or unreadable
-    /// @param entry the last log entry that its rows include; 0 with Paxos
+    /// @param state `compared`, `silent`, `without leader`, `behind`, `fetching` or `unreadable`
+    /// @param entry the index of the last log entry that is applied to the replica's rows; 0 for `paxos`
     public record Replica(String name, String state, long entry) {}
 
-    /// A differing key.
+    /// A key that differs between replicas.
     ///
-    /// @param held what each replica holds; nothing where the key does not exist
+    /// @param held the row of each replica, by node name. A replica that does not have the key is omitted.
     public record Key(String key, Map<String, Row> held) {
         public Key {
             held = Collections.unmodifiableMap(new TreeMap<>(held));
         }
     }
 
-    /// What a key holds.
+    /// The row of a key on one replica.
     ///
-    /// @param entry the log entry that has written it; with Paxos, the version of the register
-    /// @param digest of the content
+    /// @param entry the index of the log entry that wrote the row; for `paxos`, the version of the register
+    /// @param digest the digest of the row's content
     public record Row(long entry, String digest) {}
 }

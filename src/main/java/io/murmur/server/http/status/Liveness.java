@@ -2,8 +2,8 @@ package io.murmur.server.http.status;
 
 import org.jspecify.annotations.Nullable;
 
-/// The document of `GET /health/live`.
+/// The response to `GET /health/live`.
 ///
-/// @param live whether the process makes progress
-/// @param detail why it does not; absent otherwise
+/// @param live whether the process is making progress
+/// @param detail the reason why the process is stuck; omitted if it is live
 public record Liveness(boolean live, @Nullable String detail) {}

@@ -8,21 +8,23 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The state of a node at one moment, and how it sees the other nodes. Immutable.
+/// The response to `GET /status`: the state of a node at one moment, and its view of the other nodes. Immutable.
 ///
-/// Ids are hexadecimal text, since JSON numbers do not have 64 bits. Times are durations, since the clocks of nodes
-/// differ. Counters start with the node.
+/// Ids are hexadecimal strings, because JSON numbers cannot hold 64 bits. Times are given as durations, because the
+/// clocks of nodes differ. Counters restart from 0 when the node starts.
 ///
-/// @param format version of this document
-/// @param cluster null while the node belongs to none
-/// @param members every configured node or member as this node sees it, itself included, sorted by name
-/// @param partitions null while the node belongs to no cluster
-/// @param droppedFrames dropped frames of other nodes, by reason
-/// @param integrity null while the node belongs to no cluster
-/// @param databases null while the node belongs to no cluster, and from older versions
-/// @param certificates null if the node encrypts nothing, and from older versions
-/// @param led null if there are no `raft` namespaces, and from older versions
-/// @param blockedTransactions null if there are none, and from older versions
+/// @param format the format version of this document
+/// @param cluster the settings of the cluster; null while the node is not in a cluster
+/// @param members every member or configured node as this node sees it, including itself, sorted by name
+/// @param partitions the availability of the partitions; null while the node is not in a cluster
+/// @param droppedFrames the number of frames from other nodes that were dropped, by reason
+/// @param integrity the state of the node's data; null while the node is not in a cluster
+/// @param databases the state of the numbered databases; null while the node is not in a cluster, or if it runs an
+///     older release
+/// @param certificates the state of the certificates; null if the node does not use TLS or runs an older release
+/// @param led the state of the `raft` and `paxos` partitions; null if there are no such namespaces, or if the node
+///     runs an older release
+/// @param blockedTransactions the blocked transactions; null if there are none, or if the node runs an older release
 public record NodeStatus(
         int format,
         Self node,
@@ -41,7 +43,7 @@ public record NodeStatus(
         @Nullable Led led,
         @Nullable List<BlockedTransactions> blockedTransactions) {
 
-    /// The version of the document that this program writes.
+    /// The format version that this release writes.
     public static final int FORMAT = 1;
 
     public NodeStatus {
@@ -53,11 +55,12 @@ public record NodeStatus(
         blockedTransactions = blockedTransactions == null ? null : List.copyOf(blockedTransactions);
     }
 
-    /// The node that was asked.
+    /// The node that returned this status.
     ///
-    /// @param state forming, recovering, ready, stopping or refused
-    /// @param detail a sentence about the state
-    /// @param singlePort port for Redis clients without support for Redis Cluster; left out if there is none
+    /// @param state `forming`, `recovering`, `ready`, `stopping` or `refused`
+    /// @param detail a message that explains the state
+    /// @param singlePort the plain port, for Redis clients without support for Redis Cluster; omitted if there is
+    ///     none
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Self(
             String name,
@@ -75,12 +78,12 @@ public record NodeStatus(
         }
     }
 
-    /// The settings that all nodes share, as far as this node knows.
+    /// The settings that all nodes share, as far as this node knows them.
     ///
-    /// @param owners N, the number of replicas of each partition
-    /// @param partitions Q, the number of partitions
-    /// @param overruled sentences about settings in this node's configuration that differ and have no effect; null
-    ///     from older versions
+    /// @param owners the number of replicas of each partition (N)
+    /// @param partitions the number of partitions (Q)
+    /// @param overruled messages about settings in this node's configuration that differ from the cluster's, and so
+    ///     have no effect. Older releases do not send this field.
     public record Cluster(
             String id,
             long settingsVersion,
@@ -99,10 +102,11 @@ public record NodeStatus(
 
     /// The settings of a namespace.
     ///
-    /// @param writeOwners W, the write quorum
-    /// @param readOwners R, the read quorum
-    /// @param protocol active (synchronous), passive (asynchronous), raft or paxos
-    /// @param commit two-phase or three-phase; null if the namespace has no transactions across Raft groups
+    /// @param writeOwners the write quorum (W)
+    /// @param readOwners the read quorum (R)
+    /// @param protocol `active` (synchronous), `passive` (asynchronous), `raft` or `paxos`
+    /// @param commit `two-phase` or `three-phase`; null if the namespace does not allow transactions across Raft
+    ///     groups
     public record Namespace(
             String name,
             int writeOwners,
@@ -113,17 +117,19 @@ public record NodeStatus(
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             String commit) {}
 
-    /// A node as the one that was asked sees it.
+    /// A member, as seen by the node that returned this status.
     ///
-    /// @param id null if it was never heard of
-    /// @param address host and port for other nodes; this and the following addresses are empty while unknown
-    /// @param self whether it is the node that was asked
-    /// @param reachable whether it was heard of recently
-    /// @param answers whether its replicas answer and acknowledge, according to its last heartbeat; false if its
-    ///     data directory lost data
-    /// @param forSeconds how long that has been so
-    /// @param pekko its state in the Pekko cluster, on which no read or write depends
-    /// @param heard its last report by gossip; null if none has arrived
+    /// @param id the id of the member; null if the node has never heard from it
+    /// @param address the host and port that other nodes connect to; empty while unknown
+    /// @param redisDoor the host and port for Redis clients; empty while unknown
+    /// @param httpDoor the host and port of the HTTP server; empty while unknown
+    /// @param self whether the member is the node that returned this status
+    /// @param reachable whether the node has heard from the member recently
+    /// @param answers whether the member's replicas serve reads and acknowledge writes, according to its last
+    ///     heartbeat; false if its data directory has lost data
+    /// @param forSeconds how long the member has been reachable or unreachable
+    /// @param pekko the member's state in the Pekko cluster. Reads and writes do not depend on it.
+    /// @param heard the last report that arrived from the member by gossip; null if none has arrived
     public record Member(
             String name,
             @Nullable String id,
@@ -137,14 +143,15 @@ public record NodeStatus(
             String pekko,
             @Nullable Heard heard) {}
 
-    /// The last report of a node by gossip.
+    /// The last report that arrived from a node by gossip.
     ///
-    /// @param ageSeconds minimum age of the report
-    /// @param operationsPerSecond of its clients
-    /// @param inFlight running operations of its clients
-    /// @param freeDiskBytes free space for its data directory
-    /// @param replicas a digest that is equal for nodes with the same partitions and the same data
-    /// @param roundTripSeconds smoothed round trip times by node name; only some if there are many nodes
+    /// @param ageSeconds a lower bound for the age of the report
+    /// @param operationsPerSecond the rate of client operations on that node
+    /// @param inFlight the number of client operations in progress on that node
+    /// @param freeDiskBytes the free space on the disk of its data directory
+    /// @param replicas a digest that is equal on nodes that have the same partitions and the same data
+    /// @param roundTripSeconds the smoothed round-trip times to other nodes, by node name. In a large cluster, only
+    ///     some nodes are included.
     public record Heard(
             double ageSeconds,
             long operationsPerSecond,
@@ -159,16 +166,17 @@ public record NodeStatus(
         }
     }
 
-    /// The partitions, and how many of their replicas are available.
+    /// The availability of the replicas of all partitions.
     ///
-    /// A replica is available if its node is reachable and has not lost data. That of the node that was asked is
-    /// available if the node is ready.
+    /// A replica is available if its node is reachable and has not lost data. For the node that returned this status,
+    /// being ready takes the place of being reachable.
     ///
-    /// @param owned partitions with a replica on this node
-    /// @param ownedFirst those of them whose first replica it is
-    /// @param byOwnersAvailable number of partitions by number of available replicas
-    /// @param withLostReplica partitions with a replica on a node that was declared lost; null if there are none
-    /// @param each listed only on request
+    /// @param owned the number of partitions that have a replica on this node
+    /// @param ownedFirst the number of partitions whose first replica is on this node
+    /// @param byOwnersAvailable for each number of available replicas, how many partitions have that number
+    /// @param withLostReplica the number of partitions with a replica on a node that was declared lost; null if there
+    ///     are none
+    /// @param each every partition; null unless the request asked for the list
     public record Partitions(
             int owned,
             int ownedFirst,
@@ -180,7 +188,7 @@ public record NodeStatus(
             each = each == null ? null : List.copyOf(each);
         }
 
-        /// Number of partitions with fewer than `owners` available replicas.
+        /// Returns the number of partitions that have fewer than `owners` available replicas.
         public int withFewerThan(int owners) {
             int count = 0;
             for (Map.Entry<Integer, Integer> entry : byOwnersAvailable.entrySet()) {
@@ -190,99 +198,104 @@ public record NodeStatus(
         }
     }
 
-    /// One partition.
+    /// The replicas of one partition.
     ///
-    /// @param owners names of its replicas, preferred first; ids if the names are unknown
+    /// @param owners the nodes of the replicas in order of preference, by name, or by id if the name is unknown
+    /// @param available the number of available replicas
     public record Partition(int partition, long epoch, List<String> owners, int available) {
         public Partition {
             owners = List.copyOf(owners);
         }
     }
 
-    /// Keys on this node with a visible value. Where `raft` namespaces have many, it is an estimate.
+    /// The number of keys on this node that have a visible value. It is an estimate if `raft` namespaces have many
+    /// keys.
     ///
-    /// @param owned in all partitions with a replica on this node
-    /// @param ownedFirst in those whose first replica it is: the sum over all nodes counts each key once
-    /// @param kept for unreachable replicas of other partitions (hinted handoff)
+    /// @param owned the keys in all partitions that have a replica on this node
+    /// @param ownedFirst the keys in the partitions whose first replica is on this node. The sum over all nodes
+    ///     counts each key once.
+    /// @param kept the keys that this node stores for unreachable replicas of other partitions (hinted handoff)
     public record Keys(long owned, long ownedFirst, long kept) {}
 
-    /// Load from clients of this node, averaged over ten seconds.
+    /// The load from this node's clients. The rates are averaged over ten seconds.
     public record Traffic(double readsPerSecond, double writesPerSecond, long inFlight, int connections) {}
 
     /// The file system of the data directory.
     ///
-    /// @param hasRoom whether writes are accepted: free space is above the reserve
+    /// @param hasRoom whether the free space is above the reserve, so that writes are accepted
     public record Disk(long freeBytes, long reserveBytes, boolean hasRoom) {}
 
-    /// The database.
+    /// The write counters of the storage engine.
     ///
-    /// @param commits writes to the database, each for one or more requests
-    /// @param commitSeconds time spent in them, including syncs
+    /// @param commits the number of writes to the database; each contains one or more requests
+    /// @param commitSeconds the total time spent in those writes, including syncs
     public record Storage(long commits, long requests, long bytes, long syncs, double commitSeconds) {}
 
-    /// The clock of this node compared with those of its peers.
+    /// The clock of this node, compared with the clocks of its peers.
     ///
-    /// @param leadSeconds how far it is ahead of the others; negative if it is behind
-    /// @param guardSeconds difference at which the node refuses to create writes
-    /// @param unsureSeconds how much later values expire if it is unclear which clock is right; null within the
-    ///     guard
+    /// @param leadSeconds how far this clock is ahead of the others; negative if it is behind
+    /// @param guardSeconds the difference at which the node refuses to create writes
+    /// @param unsureSeconds the delay that is added to expiry because it is unclear which clock is right; null if the
+    ///     clocks differ by less than `guardSeconds`
     public record Clock(
             double leadSeconds,
             double guardSeconds,
             @Nullable Double unsureSeconds) {}
 
-    /// The numbered databases.
+    /// The state of the numbered databases.
     ///
-    /// @param on whether clients can select others than 0
-    /// @param supported whether all nodes of the cluster support them
-    /// @param refused programs that selected one while they were off, the latest first
+    /// @param on whether clients can select databases other than 0
+    /// @param supported whether all nodes of the cluster support numbered databases
+    /// @param refused the programs that tried to select a database while databases were off, most recent first
     public record Databases(boolean on, boolean supported, List<RefusedProgram> refused) {
         public Databases {
             refused = List.copyOf(refused);
         }
     }
 
-    /// A program that selected a numbered database, was refused, and probably works in database 0.
+    /// A program whose `SELECT` of a numbered database was rejected. It probably continues to work in database 0.
     ///
-    /// @param client name of its connections, or of its client library; empty if it told neither
+    /// @param client the name of the program's connections or of its client library; empty if it sent neither
     public record RefusedProgram(
             String host, String user, String client, int database, long times, double lastSecondsAgo) {}
 
-    /// Whether the data of this node is complete and undamaged.
+    /// Indicators of whether this node's data is complete and undamaged.
     ///
-    /// @param agreementAgeSeconds time since this node last held the same data as a peer, the maximum over all
+    /// @param agreementAgeSeconds the time since this node last held the same data as a peer; the maximum over all
     ///     peers and partitions
-    /// @param behindSeconds age of the oldest asynchronous write that another replica has not fetched; 0 if there
-    ///     is none
-    /// @param scrubAgeSeconds time since all rows of a partition were last read, the maximum over all partitions
-    /// @param flaws damaged rows and segments, counted each time one is read
+    /// @param behindSeconds the age of the oldest `passive` write that another replica has not fetched; 0 if there is
+    ///     none
+    /// @param scrubAgeSeconds the time since all rows of a partition were last read; the maximum over all partitions
+    /// @param flaws the number of times that a damaged row or segment was read
     public record Integrity(double agreementAgeSeconds, double behindSeconds, double scrubAgeSeconds, long flaws) {}
 
-    /// The partitions of `raft` and `paxos` namespaces.
+    /// The state of the partitions of `raft` and `paxos` namespaces on this node.
     ///
-    /// @param partitions with a replica on this node
-    /// @param fetching those of them whose rows are not complete here, and are fetched from other replicas
-    /// @param leads how many partitions of each namespace this node leads, as far as it knows
-    /// @param leaders for each namespace, how many of the partitions here follow which leader, by the id of its
-    ///     node; null from older versions
+    /// @param partitions the number of partitions that have a replica on this node
+    /// @param fetching the number of those partitions that are incomplete on this node, and are fetching rows from
+    ///     other replicas
+    /// @param leads the number of partitions that this node believes it leads, by namespace
+    /// @param leaders for each namespace, the number of local replicas that follow each leader, by the leader's node
+    ///     id; null if the node runs an older release
     public record Led(
             int partitions,
             int fetching,
             Map<String, Integer> leads,
             @Nullable Map<String, Map<String, Integer>> leaders) {}
 
-    /// The two-phase transactions of one namespace that wait for the same coordinator.
+    /// The two-phase transactions of one namespace that are waiting for the same coordinator.
     ///
-    /// @param coordinator the name of that node; its id if the name is unknown
-    /// @param oldestSeconds time since this node heard of the first of them
+    /// @param coordinator the name of the coordinator, or its id if the name is unknown
+    /// @param oldestSeconds the time since this node learned of the oldest of these transactions
     public record BlockedTransactions(String coordinator, String namespace, int count, double oldestSeconds) {}
 
-    /// The certificates of this node.
+    /// The state of this node's TLS certificates.
     ///
-    /// @param expirySeconds until the own certificate, an intermediate one or its authority expires; negative
-    ///     afterwards
-    /// @param errors sentences about files that are refused, and about a certificate in use that others refuse
-    /// @param warnings sentences about certificates that expire soon
+    /// @param expirySeconds the time until the first of these expires: the node's certificate, an intermediate
+    ///     certificate or the certificate authority. It is negative after that.
+    /// @param errors messages about certificate files that this node rejects, and about a certificate in use that
+    ///     others will reject
+    /// @param warnings messages about certificates that expire soon
     public record Certificates(double expirySeconds, List<String> errors, List<String> warnings) {
         public Certificates {
             errors = List.copyOf(errors);

@@ -4,23 +4,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Describes in plain words the problems that nodes report about themselves.
+/// Turns the problems in the status documents of nodes into warnings for the operator. `murmur status` and the
+/// dashboard show them.
 public final class NodeWarnings {
 
-    /// Clock offsets above this share of the allowed offset lead to a warning.
+    /// The fraction of the allowed clock offset above which a warning is given.
     private static final double GUARD_SHARE = 0.5;
 
-    /// Passive writes are normally fetched within milliseconds, and after a lost message within a second or so.
+    /// The delay of `passive` writes above which a warning is given. Other replicas normally fetch a write within
+    /// milliseconds, or within about a second if a message is lost.
     private static final double BEHIND_SECONDS = 5;
 
-    /// How many programs a sentence names.
+    /// The maximum number of programs that one warning names.
     private static final int PROGRAMS_MAX = 3;
 
     private final List<String> found = new ArrayList<>();
 
     private NodeWarnings() {}
 
-    /// The problems of some nodes, grouped by kind.
+    /// Returns the warnings for these nodes, grouped by kind of problem.
     public static List<String> of(List<NodeStatus> nodes) {
         NodeWarnings warnings = new NodeWarnings();
         nodes.forEach(warnings::kept);
@@ -33,7 +35,7 @@ public final class NodeWarnings {
         return List.copyOf(warnings.found);
     }
 
-    /// Says which node the transactions wait for, and what to do.
+    /// Returns a warning that says which node the transactions are waiting for, and what to do.
     public static String of(NodeStatus.BlockedTransactions blocked) {
         boolean isOne = blocked.count() == 1;
         return blocked.count() + (isOne ? " transaction of " : " transactions of ") + blocked.coordinator()
@@ -45,7 +47,7 @@ public final class NodeWarnings {
     private void kept(NodeStatus status) {
         if (status.keys().kept() > 0) {
             found.add(status.node().name() + " keeps " + status.keys().kept() + " keys for replicas that it could not"
-                    + " reach; it brings them home when enough of those are back");
+                    + " reach; it hands them over when enough of those replicas are back");
         }
     }
 
@@ -58,7 +60,7 @@ public final class NodeWarnings {
             found.add(status.node().name() + " fetches rows of " + led.fetching()
                     + (led.fetching() == 1 ? " partition" : " partitions")
                     + (hasPaxos ? " from other replicas" : " from their leaders")
-                    + "; until it has them, fewer nodes may fail");
+                    + "; until it has them, the cluster tolerates fewer node failures");
         }
     }
 
@@ -76,8 +78,8 @@ public final class NodeWarnings {
         double guard = clock.guardSeconds();
         if (guard > 0 && Math.abs(lead) > guard * GUARD_SHARE) {
             found.add("the clock of " + status.node().name() + " runs " + Texts.seconds(Math.abs(lead))
-                    + (lead > 0 ? " ahead of" : " behind") + " its peers'; from " + Texts.seconds(guard)
-                    + " on it refuses writes");
+                    + (lead > 0 ? " ahead of" : " behind") + " its peers'; it refuses writes at a difference of "
+                    + Texts.seconds(guard));
         }
         Double unsure = clock.unsureSeconds();
         if (unsure != null) {
@@ -89,8 +91,8 @@ public final class NodeWarnings {
     private void integrity(NodeStatus status) {
         NodeStatus.Integrity integrity = status.integrity();
         if (integrity != null && integrity.flaws() > 0) {
-            found.add(status.node().name() + " has met rows that are not as they were written, " + integrity.flaws()
-                    + " times since its start; murmur verify names them");
+            found.add(status.node().name() + " has read corrupt rows " + integrity.flaws()
+            + " times since it started; murmur verify lists them");
         }
         if (integrity != null && integrity.behindSeconds() > BEHIND_SECONDS) {
             found.add("other replicas have not fetched passive writes of "
@@ -116,7 +118,7 @@ public final class NodeWarnings {
         }
     }
 
-    /// The latest programs by name and host, and how many more there are.
+    /// Describes the most recent programs by name and host, followed by the number of further programs.
     private static List<String> programs(List<NodeStatus.RefusedProgram> refused) {
         List<String> names = new ArrayList<>();
         for (NodeStatus.RefusedProgram program : refused.subList(0, Math.min(refused.size(), PROGRAMS_MAX))) {

@@ -4,38 +4,41 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The outages that a node has recorded: when it could not reach other nodes, and what followed. Immutable.
+/// The response to `GET /cuts`: the periods in which a node could not reach other nodes, and how the replicas
+/// recovered afterwards. Immutable.
 ///
-/// Times are by the clock of that node, in ISO 8601.
+/// All times are by that node's clock, in ISO 8601.
 ///
-/// @param format version of this document
-/// @param node the node that was asked
-/// @param at when
-/// @param cuts newest first
+/// @param format the format version of this document
+/// @param node the node that handled the request
+/// @param at the time of the request
+/// @param cuts the outages, newest first
 public record OutageDocument(int format, String node, String cluster, String at, List<Seen> cuts) {
 
-    /// The version of the document that this program writes.
+    /// The format version that this release writes.
     public static final int FORMAT = 1;
 
     public OutageDocument {
-        Objects.requireNonNull(node, "nobody says whose cuts these are");
+        Objects.requireNonNull(node, "the list of outages has no node");
         cuts = List.copyOf(cuts);
     }
 
-    /// An outage between this node and one other.
+    /// An outage between this node and one other node.
     ///
     /// @param peer the other node
-    /// @param sinceStart whether it began with the start of this process; nobody recorded the time before
-    /// @param from when this node noticed it
-    /// @param until when the other node was reachable again; null while it is not
-    /// @param seconds its duration so far
-    /// @param writes number of writes, deletes and expiries that this node coordinated during that time
-    /// @param objects number of objects fetched from the other node afterwards, until both held the same data
-    /// @param bytes total size of these objects
-    /// @param agreedSeconds time from then until this node had everything that the other one had; null if that has
-    ///     not happened, or not before the next outage or start
-    /// @param conflicts number of keys written on both sides
-    /// @param keys the first of them; empty if only numbers are shown
+    /// @param sinceStart whether the outage began when this process started. The time before the start was not
+    ///     recorded.
+    /// @param from the time at which this node noticed the outage
+    /// @param until the time at which the other node became reachable again; null while it is unreachable
+    /// @param seconds the duration of the outage so far
+    /// @param writes the number of writes, deletes and expiries that this node coordinated during the outage
+    /// @param objects the number of objects that this node fetched from the other node afterwards, until both held
+    ///     the same data
+    /// @param bytes the total size of those objects
+    /// @param agreedSeconds the time from the end of the outage until this node had all data of the other node; null
+    ///     if that has not happened yet, or did not happen before the next outage or restart
+    /// @param conflicts the number of keys that were written on both sides
+    /// @param keys the first of those keys; empty if the document contains only counters
     public record Seen(
             String peer,
             boolean sinceStart,
@@ -49,14 +52,14 @@ public record OutageDocument(int format, String node, String cluster, String at,
             long conflicts,
             List<Conflict> keys) {
         public Seen {
-            Objects.requireNonNull(peer, "nobody says with whom it was out of touch");
+            Objects.requireNonNull(peer, "an outage has no peer");
             keys = List.copyOf(keys);
         }
     }
 
-    /// A key written on both sides.
+    /// A key that was written on both sides of an outage.
     ///
-    /// @param key as text; bytes other than printable ASCII are shown as `\xNN`
-    /// @param fate its current state, in words
+    /// @param key the key as text; bytes other than printable ASCII are shown as `\xNN`
+    /// @param fate a description of the key's current state
     public record Conflict(String key, String fate) {}
 }

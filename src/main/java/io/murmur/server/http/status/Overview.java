@@ -3,14 +3,14 @@ package io.murmur.server.http.status;
 import io.murmur.machine.trace.Activity;
 import java.util.List;
 
-/// The document of `GET /overview`: what the dashboard shows of the cluster, as one node sees it. Immutable.
+/// The response to `GET /overview`: the state of the cluster as one node sees it, for the dashboard. Immutable.
 ///
-/// @param sampledSeconds the length of the period that `loads` describe; 0 if sampling has only just begun
-/// @param loads of the clients of this node
+/// @param sampledSeconds the length of the period that `loads` covers; 0 if sampling has only just begun
+/// @param loads the load from this node's clients
 public record Overview(
         int format, ClusterHealth health, NodeStatus status, double sampledSeconds, List<Activity.Load> loads) {
 
-    /// The version of the document that this program writes.
+    /// The format version that this release writes.
     public static final int FORMAT = 1;
 
     public Overview {

@@ -4,15 +4,16 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The members of a cluster and what is planned for it, as `/plan` and `murmur plan --json` show it.
+/// The response of `/plan` and the output of `murmur plan --json`: the members of a cluster and the changes that are
+/// planned for it.
 ///
-/// @param member whether the node that answers is still a member; if not, it learns no later epoch
-/// @param replicas N
-/// @param draft null if no change waits for its commit
-/// @param running null if no plan is being carried out
-/// @param outcome a sentence on how the last plan has ended; empty if there was none
-/// @param succeeded whether that one was carried out to its end
-/// @param warnings sentences about configuration files that should be changed; null from older versions
+/// @param member whether the responding node is still a member. A former member does not learn of later epochs.
+/// @param replicas the number of replicas of each partition (N)
+/// @param draft the changes that have not been committed yet; null if there are none
+/// @param running the progress of the plan that is being executed; null if there is none
+/// @param outcome a message that says how the last plan ended; empty if there was no plan
+/// @param succeeded whether the last plan was executed completely
+/// @param warnings messages about configuration files that should be changed. Older releases do not send this field.
 public record PlanDocument(
         int format,
         String cluster,
@@ -32,11 +33,12 @@ public record PlanDocument(
         warnings = warnings == null ? List.of() : List.copyOf(warnings);
     }
 
-    /// A member, or a lost node that still has places. Address, zone and weight are those of the draft.
+    /// A member, or a lost node that still has replicas assigned to it. The address, zone and weight are the values
+    /// in the draft.
     ///
     /// @param state `waiting`, `active`, `leaving` or `lost`
-    /// @param replicas of how many partitions it has a whole replica
-    /// @param replicasAfter the same after the running plan and the draft
+    /// @param replicas the number of partitions of which the node has a complete replica
+    /// @param replicasAfter the number of replicas that the node will have after the running plan and the draft
     public record Node(
             String name,
             String address,
@@ -48,14 +50,14 @@ public record PlanDocument(
             int replicas,
             int replicasAfter) {}
 
-    /// What a commit would do.
+    /// The effects that committing the draft would have.
     ///
-    /// @param refusal why it is not possible at the moment; null if it is
-    /// @param moves how many replicas are copied or dropped
-    /// @param bytes about how much is copied
-    /// @param measured whether the rate is that of earlier moves; else it is the configured limit
-    /// @param copiesNow the fewest reachable replicas that a partition has. No step of a move lowers it below the
-    ///     smaller one of this and `copiesAfter`
+    /// @param refusal the reason why the draft cannot be committed now; null if it can
+    /// @param moves the number of replicas that would be copied or dropped
+    /// @param bytes the estimated number of bytes to copy
+    /// @param measured whether `bytesPerSecond` was measured in earlier moves. Otherwise it is the configured limit.
+    /// @param copiesNow the smallest number of reachable replicas that any partition has. During the moves, that
+    ///     number never falls below the smaller of `copiesNow` and `copiesAfter`.
     public record Draft(
             List<String> changes,
             @Nullable String refusal,
@@ -68,10 +70,10 @@ public record PlanDocument(
             int copiesAfter,
             List<String> notes) {}
 
-    /// How far a plan is.
+    /// The progress of a running plan.
     ///
-    /// @param secondsLeft null until something has moved
-    /// @param copies the fewest reachable replicas that a partition has
+    /// @param secondsLeft the estimated remaining time; null until some data has been moved
+    /// @param copies the smallest number of reachable replicas that any partition has
     public record Progress(
             List<String> changes,
             int moves,

@@ -3,19 +3,20 @@ package io.murmur.server.http.status;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The document of `/recover`: what data a node has left after data directories were lost.
+/// The response of `/recover`: what data a node has left after data directories of the cluster were lost.
 ///
-/// @param format version of this document
-/// @param node its name
-/// @param cluster it belongs to
-/// @param lacksData whether its data directory lost data and is not complete again
-/// @param newestWriteMillis wall clock of the newest write on this node, 0 if there is none
-/// @param recoveries how often data directories of this cluster were declared lost, as far as this node knows
-/// @param left number of nodes that remained the last time; 0 if it never happened
-/// @param supersededBy the running nodes whose newer data has replaced that of a backup which was restored here within
-///     the last day; null from older versions
-/// @param waitsFor why the node does not serve all namespaces yet, empty if it does; null unless it was asked for with
-///     `?progress=true`, and from older versions
+/// @param format the format version of this document
+/// @param node the name of the node
+/// @param cluster the id of the node's cluster
+/// @param lacksData whether the node's data directory has lost data and is not complete again yet
+/// @param newestWriteMillis the wall-clock time of the newest write on this node; 0 if there is none
+/// @param recoveries the number of times that data directories of this cluster were declared lost, as far as this
+///     node knows
+/// @param left the number of nodes that remained in the last recovery; 0 if there was no recovery
+/// @param supersededBy the running nodes whose newer data replaced a backup that was restored on this node within the
+///     last day; null if the node runs an older release
+/// @param waitsFor the reasons why the node does not serve all namespaces yet, or an empty list if it does; null if
+///     the request lacked `?progress=true` or the node runs an older release
 public record RecoveryDocument(
         int format,
         String node,

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/// Converts the documents of this package to JSON and back.
+/// Converts the documents of this package to and from JSON. The read methods accept the documents of every release.
 public final class StatusJson {
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
@@ -42,9 +42,9 @@ public final class StatusJson {
         return bytes(verification);
     }
 
-    /// Decodes the document of any version.
+    /// Parses a [Verification].
     ///
-    /// @throws IOException when it is not the result of an audit; the message says why
+    /// @throws IOException if the JSON is not such a document; the message says why
     public static Verification readVerification(byte[] json) throws IOException {
         return read(json, Verification.class);
     }
@@ -53,9 +53,9 @@ public final class StatusJson {
         return bytes(explanation);
     }
 
-    /// Decodes the document of any version.
+    /// Parses an [Explanation].
     ///
-    /// @throws IOException when it is not an explanation; the message says why
+    /// @throws IOException if the JSON is not such a document; the message says why
     public static Explanation readExplanation(byte[] json) throws IOException {
         return read(json, Explanation.class);
     }
@@ -64,9 +64,9 @@ public final class StatusJson {
         return bytes(cuts);
     }
 
-    /// Decodes the document of any version.
+    /// Parses an [OutageDocument].
     ///
-    /// @throws IOException when it is not about outages; the message says why
+    /// @throws IOException if the JSON is not such a document; the message says why
     public static OutageDocument readCuts(byte[] json) throws IOException {
         return read(json, OutageDocument.class);
     }
@@ -75,9 +75,9 @@ public final class StatusJson {
         return bytes(remains);
     }
 
-    /// Decodes the document of any version.
+    /// Parses a [RecoveryDocument].
     ///
-    /// @throws IOException when it is not about recovery; the message says why
+    /// @throws IOException if the JSON is not such a document; the message says why
     public static RecoveryDocument readRemains(byte[] json) throws IOException {
         return read(json, RecoveryDocument.class);
     }
@@ -86,9 +86,9 @@ public final class StatusJson {
         return bytes(plan);
     }
 
-    /// Reads a plan.
+    /// Parses a [PlanDocument].
     ///
-    /// @throws IOException when the bytes are not such a document
+    /// @throws IOException if the JSON is not such a document; the message says why
     public static PlanDocument readPlan(byte[] json) throws IOException {
         return read(json, PlanDocument.class);
     }
@@ -97,9 +97,9 @@ public final class StatusJson {
         return bytes(transactions);
     }
 
-    /// Decodes the document of any version.
+    /// Parses a [TransactionsDocument].
     ///
-    /// @throws IOException when it is not about transactions; the message says why
+    /// @throws IOException if the JSON is not such a document; the message says why
     public static TransactionsDocument readTransactions(byte[] json) throws IOException {
         return read(json, TransactionsDocument.class);
     }
@@ -120,9 +120,9 @@ public final class StatusJson {
         }
     }
 
-    /// Decodes the document of any version.
+    /// Parses a [NodeStatus].
     ///
-    /// @throws IOException when it is not the status of a node; the message says why
+    /// @throws IOException if the JSON is not such a document; the message says why
     public static NodeStatus read(byte[] json) throws IOException {
         return read(json, NodeStatus.class);
     }

@@ -3,7 +3,7 @@ package io.murmur.server.http.status;
 import java.util.List;
 import java.util.Locale;
 
-/// Formats numbers and lists for people, independent of the locale.
+/// Formats sizes, rates, durations and lists as human-readable text. The result does not depend on the locale.
 public final class Texts {
 
     private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB");
@@ -31,7 +31,7 @@ public final class Texts {
         return seconds < 1 ? whole(seconds * 1000) + " ms" : tenths(seconds) + " s";
     }
 
-    /// Formats a duration with its two largest units.
+    /// Formats a duration with its two largest units, such as `3 h 20 min`.
     public static String span(double seconds) {
         long whole = Math.round(seconds);
         if (whole < MINUTE) {
@@ -53,7 +53,7 @@ public final class Texts {
         return String.format(Locale.ROOT, "%.1f", value);
     }
 
-    /// Joins at least one name, as in "a, b and c".
+    /// Joins names as in "a, b and c". The list must not be empty.
     public static String and(List<String> names) {
         return names.size() == 1
                 ? names.getFirst()

@@ -3,33 +3,34 @@ package io.murmur.server.http.status;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The response of `/transactions`: the blocked transactions, or those that a request has tried to end. Immutable.
+/// The response of `/transactions`. For a GET request it lists the blocked transactions. For a POST request it lists
+/// the transactions that the request tried to resolve. Immutable.
 ///
-/// @param transactions the oldest first
+/// @param transactions the transactions, oldest first
 public record TransactionsDocument(List<Transaction> transactions) {
 
     public TransactionsDocument {
         transactions = List.copyOf(transactions);
     }
 
-    /// The number of transactions that have not ended in all their groups.
+    /// Returns the number of transactions that have not yet been committed or aborted in all their groups.
     public long undecided() {
         return count("undecided");
     }
 
-    /// The number of transactions with this outcome.
+    /// Returns the number of transactions with this outcome.
     public long count(String outcome) {
         return transactions.stream()
                 .filter(one -> outcome.equals(one.outcome()))
                 .count();
     }
 
-    /// A two-phase transaction that waits for its coordinator.
+    /// A two-phase transaction that is waiting for its coordinator.
     ///
-    /// @param coordinator the name of that node; its id if the name is unknown
-    /// @param groups the numbers of the Raft groups in which it holds locks
-    /// @param ageSeconds time since the node that was asked first heard that it is blocked
-    /// @param outcome committed, aborted, ended or undecided; null in a listing
+    /// @param coordinator the name of the coordinator, or its id if the name is unknown
+    /// @param groups the numbers of the Raft groups in which the transaction holds locks
+    /// @param ageSeconds the time since the responding node first learned that the transaction is blocked
+    /// @param outcome `committed`, `aborted`, `ended` or `undecided`; null in the response to a GET request
     public record Transaction(
             String id,
             String coordinator,

@@ -7,30 +7,35 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The result of an audit: whether the replicas of some partitions hold the same data. Immutable.
+/// The response to `GET /verify`: the result of an audit, which checks whether the replicas of some partitions hold
+/// the same data. Immutable.
 ///
-/// Ids, clocks, roots and digests are hexadecimal. The verdicts are, from good to bad: agreed; incomplete (the
-/// answers agree, but some are missing, or there was not enough time); unsettled (clients write all the time);
-/// damaged; different.
+/// Ids, clocks, roots and digests are hexadecimal. The verdicts are, from best to worst:
 ///
-/// @param format version of this document
-/// @param node the node that was asked
-/// @param at when the audit ended, by the clock of that node, in ISO 8601
-/// @param verdict the worst of all partitions, those of `raft` and `paxos` namespaces included
-/// @param finished false if there was not enough time to verify everything
+/// - `agreed`: all replicas hold the same data.
+/// - `incomplete`: the replies agree, but some replicas did not reply or the time ran out.
+/// - `unsettled`: the replicas could not be compared, because clients kept writing.
+/// - `damaged`: a replica has damaged rows.
+/// - `different`: the replicas hold different data.
+///
+/// @param format the format version of this document
+/// @param node the node that handled the request
+/// @param at the time at which the audit ended, by that node's clock, in ISO 8601
+/// @param verdict the worst verdict of any partition, including those of `raft` and `paxos` namespaces
+/// @param finished false if the time ran out before everything was verified
 /// @param read whether each replica also read all its rows
-/// @param rows number of rows read by all replicas together
-/// @param bytes total size of their objects
-/// @param agreementAgeSeconds time since the node that was asked last held the same data as a peer, the maximum
-///     over all peers and partitions
-/// @param byVerdict number of partitions by verdict
-/// @param silent nodes that did not answer
-/// @param declined nodes that refused to answer, and why
-/// @param partitions those with differences or damage; all of them on request
-/// @param cuts outages that the node has recorded, newest first, without their keys
-/// @param led partitions of `raft` namespaces, which are in none of the numbers above; null if there are none, and
-///     from older versions
-/// @param paxos the same for `paxos` namespaces
+/// @param rows the total number of rows that the replicas read
+/// @param bytes the total size of the objects in those rows
+/// @param agreementAgeSeconds the time since the node last held the same data as a peer; the maximum over all peers
+///     and partitions
+/// @param byVerdict the number of partitions with each verdict
+/// @param silent the nodes that did not reply
+/// @param declined the nodes that declined the request, each with its reason
+/// @param partitions the partitions whose verdict is not `agreed`, or all partitions if the request asked for them
+/// @param cuts the outages that the node has recorded, newest first, without their conflicting keys
+/// @param led the result for the `raft` namespaces, which the counts above do not include; null if there are no such
+///     namespaces, or if the node runs an older release
+/// @param paxos the result for the `paxos` namespaces, in the same form as `led`
 public record Verification(
         int format,
         String node,
@@ -51,13 +56,13 @@ public record Verification(
         @Nullable LedVerification led,
         @Nullable LedVerification paxos) {
 
-    /// The version of the document that this program writes.
+    /// The format version that this release writes.
     public static final int FORMAT = 1;
 
-    /// The best verdict.
+    /// The verdict if all replicas hold the same data.
     public static final String AGREED = "agreed";
 
-    /// All answers agree, but some are missing.
+    /// The verdict if all replies agree, but some are missing.
     public static final String INCOMPLETE = "incomplete";
 
     public Verification {
@@ -66,15 +71,15 @@ public record Verification(
         silent = List.copyOf(silent);
         declined = Collections.unmodifiableMap(new TreeMap<>(declined));
         partitions = List.copyOf(partitions);
-        // Earlier versions do not contain outages.
+        // Documents from older releases do not contain outages.
         cuts = cuts == null ? List.of() : List.copyOf(cuts);
     }
 
-    /// One partition.
+    /// The result for one leaderless partition.
     ///
-    /// @param owners the last answer of each replica
-    /// @param keys differing keys, up to a maximum number
-    /// @param moreDamage number of damaged rows that are not in `damage`
+    /// @param owners the last reply of each replica
+    /// @param keys the keys that differ between replicas, up to a limit
+    /// @param moreDamage the number of damaged rows that are not listed in `damage`
     public record Partition(
             int partition,
             int firstSlot,
@@ -91,27 +96,29 @@ public record Verification(
         }
     }
 
-    /// The last answer of a replica.
+    /// The last reply of a replica.
     ///
-    /// @param epoch of the partition in the partition map
-    /// @param clock equal for equal clocks
-    /// @param events number of events it has applied
-    /// @param root of its Merkle tree
+    /// @param epoch the epoch of the partition in the replica's partition map
+    /// @param clock a digest of the replica's partition clock; equal clocks have equal digests
+    /// @param events the number of events that the replica has applied
+    /// @param root the root hash of the replica's Merkle tree
     public record Owner(String name, String id, long epoch, String clock, long events, String root) {}
 
-    /// A differing key.
+    /// A key that differs between replicas.
     ///
-    /// @param digests of its object for each replica; empty text where it does not exist
+    /// @param digests the digest of the key's object on each replica; an empty string if the replica does not have
+    ///     the key
     public record DifferingKey(String key, Map<String, String> digests) {
         public DifferingKey {
             digests = Collections.unmodifiableMap(new TreeMap<>(digests));
         }
     }
 
-    /// A damaged row.
+    /// A damaged row or segment.
     ///
-    /// @param what a description
-    /// @param key null if a whole segment is damaged
+    /// @param owner the name of the node that has the damage
+    /// @param what the kind of damage
+    /// @param key the key of the row; null if a whole segment is damaged
     public record Damage(
             String owner,
             String what,

@@ -1,8 +1,11 @@
-/// The JSON documents of the HTTP server. [io.murmur.server.http.status.NodeStatus] is the one of `GET /status`.
+/// The JSON documents that the HTTP server returns. For example, [io.murmur.server.http.status.NodeStatus] is the
+/// response to `GET /status`.
 ///
-/// Fields are only ever added. A reader ignores unknown fields, and treats missing ones as unknown or empty. So nodes
-/// and command lines of different versions understand each other. The package does not depend on HTTP, since the
-/// command line uses it, too.
+/// The names of the record components are the JSON field names, and are part of the released interface. Fields are
+/// only ever added. A reader ignores unknown fields, and treats missing fields as unknown or empty. This lets nodes
+/// and command-line tools of different releases work together.
+///
+/// This package does not depend on the HTTP library, because the command-line tool uses it too.
 @NullMarked
 package io.murmur.server.http.status;
 

@@ -12,7 +12,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Registers all commands that do not touch keys.
+/// Registers the commands that describe or configure the connection, the node and the cluster. None of them reads or
+/// writes a key.
 public final class AdminCommands {
 
     private static final List<String> ONLY_IN_CLUSTERS = List.of("READONLY", "READWRITE", "ASKING");
@@ -22,7 +23,8 @@ public final class AdminCommands {
     private final CommandTable table;
     private final BiConsumer<Call, Consumer<@Nullable String>> keyspace;
 
-    /// @param keyspace creates the lines of `INFO keyspace`
+    /// @param keyspace computes the lines of `INFO keyspace` and passes them to the consumer, or passes null if the
+    ///     keys cannot be counted
     public AdminCommands(
             ServerFacts server, CommandTable table, BiConsumer<Call, Consumer<@Nullable String>> keyspace) {
         this.keyspace = keyspace;
@@ -30,7 +32,7 @@ public final class AdminCommands {
         this.table = table;
     }
 
-    /// Registers them.
+    /// Registers the handlers of these commands in `registry`.
     public void writeInto(CommandRegistry registry) {
         writeConnectionInto(registry);
         writeClientInto(registry);
@@ -103,7 +105,8 @@ public final class AdminCommands {
                 .serve("CLUSTER COUNT-FAILURE-REPORTS", cluster::failureReports);
     }
 
-    /// Clients send `CLUSTER` commands to find out whether the server is a cluster.
+    /// Makes the cluster commands reply that cluster support is disabled, as a standalone Redis does. Clients send
+    /// `CLUSTER` commands to find out whether the server is a cluster.
     private void refuseClusterIn(CommandRegistry registry) {
         for (CommandFacts facts : table.all()) {
             boolean isOfCluster = facts.name().startsWith("CLUSTER ") || ONLY_IN_CLUSTERS.contains(facts.name());

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/// `CLIENT`: lists, names and closes connections.
+/// Implements the subcommands of `CLIENT` that list, name and close connections.
 final class ClientCommands {
 
     private static final List<String> OTHER_TYPES = List.of("master", "replica", "slave");
@@ -81,7 +81,8 @@ final class ClientCommands {
         call.answer(new Reply.Verbatim(lines.toString()));
     }
 
-    /// The old form replies with OK or an error; the new one with the number of closed connections.
+    /// Implements both forms of `CLIENT KILL`. The form with only an address replies with `OK` or an error. The form
+    /// with filters replies with the number of closed connections.
     void kill(Call call) {
         Request request = call.request();
         if (request.size() == 3) {
@@ -107,6 +108,9 @@ final class ClientCommands {
         call.answer(Reply.number(chosen.size()));
     }
 
+    /// Removes the sessions that do not match the filter at argument `at`.
+    ///
+    /// @return false if the filter is invalid
     private static boolean narrow(List<Session> chosen, Request request, int at) {
         String wanted = request.text(at + 1);
         if (request.is(at, "TYPE")) {
@@ -126,7 +130,8 @@ final class ClientCommands {
         return true;
     }
 
-    /// Clients have the type `normal` or `pubsub`, since replicas do not use this port.
+    /// Removes the sessions that do not have the client type at argument `at`. Every client has the type `normal` or
+    /// `pubsub`, because replicas do not use this port.
     private static void keepType(List<Session> chosen, Request request, int at) {
         if (OTHER_TYPES.stream().anyMatch(type -> request.is(at, type))) {
             chosen.clear();
@@ -137,7 +142,7 @@ final class ClientCommands {
         }
     }
 
-    /// The connection that sent the command closes only after its reply.
+    /// Closes the chosen connections. The connection that sent the command is closed only after its reply is sent.
     private static void close(List<Session> chosen, Call call) {
         for (Session session : chosen) {
             if (session == call.session()) {
@@ -163,7 +168,7 @@ final class ClientCommands {
         call.answer(Replies.OK);
     }
 
-    /// A switch that makes no difference here.
+    /// Accepts `ON` or `OFF` for a setting that has no effect in Murmur.
     void ignoreSwitch(Call call) {
         call.answer(call.request().is(2, "ON") || call.request().is(2, "OFF") ? Replies.OK : SYNTAX_ERROR);
     }

@@ -13,7 +13,7 @@ import io.murmur.server.redis.command.Call;
 import java.util.ArrayList;
 import java.util.List;
 
-/// `CLUSTER`: describes this cluster in the formats of Redis Cluster.
+/// Implements the subcommands of `CLUSTER` that describe this cluster in the formats of Redis Cluster.
 final class ClusterCommands {
 
     private final ShownClusterCache cluster;
@@ -22,8 +22,9 @@ final class ClusterCommands {
         this.cluster = cluster;
     }
 
-    /// Each node has three elements: address, port and id. Redis 7 added a fourth one for further addresses. Murmur
-    /// has none, and older clients refuse longer lists.
+    /// Implements `CLUSTER SLOTS`. The reply describes each node with three elements: address, port and id. Redis 7
+    /// adds a fourth element for further addresses. Murmur omits it, because its nodes have no further addresses and
+    /// older clients reject the longer list.
     void slots(Call call) {
         List<Reply> ranges = new ArrayList<>();
         for (SlotRange range : cluster.readBy(call.session().mapReader()).ranges()) {
@@ -62,7 +63,8 @@ final class ClusterCommands {
                 Reply.bulk("health"), Reply.bulk(node.isUsable() ? "online" : "fail"));
     }
 
-    /// One line for each node: id, address, flags, master, ping sent, pong received, epoch, link, slots.
+    /// Implements `CLUSTER NODES`. The reply has one line per node, with these fields: id, address, flags, master,
+    /// ping sent, pong received, epoch, link state and slots.
     void nodes(Call call) {
         ShownCluster shown = cluster.readBy(call.session().mapReader());
         StringBuilder lines = new StringBuilder();
@@ -87,8 +89,9 @@ final class ClusterCommands {
         call.answer(new Reply.Verbatim(lines.toString()));
     }
 
-    /// The state is always `ok`, because clients that read `fail` stop sending commands, while a node serves whatever
-    /// it can. Another field contains the number of slots without a quorum.
+    /// Implements `CLUSTER INFO`. The state is always `ok`: clients stop sending commands when they read `fail`,
+    /// although the node still serves every key that it can. The field `cluster_slots_fail` has the number of slots
+    /// without a quorum.
     void info(Call call) {
         ShownCluster shown = cluster.current();
         int without = shown.slotsWithoutMajority();

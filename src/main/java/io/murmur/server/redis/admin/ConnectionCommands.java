@@ -7,12 +7,12 @@ import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ServerMode;
 import io.murmur.server.redis.command.Call;
 
-/// `PING` and other commands that clients send when they connect.
+/// Implements the basic connection commands: `PING`, `ECHO`, `QUIT` and `SELECT`.
 final class ConnectionCommands {
 
     private static final Reply PONG = new Reply.Simple("PONG");
     private static final Reply NOT_IN_CLUSTERS = Reply.error(
-            "SELECT is not allowed in cluster mode: on this port there is one database, 0, as in Redis Cluster");
+            "SELECT is not allowed in cluster mode: this port has only database 0, as in Redis Cluster");
     private static final Reply NO_SUCH_DATABASE = Reply.error("DB index is out of range");
 
     private final ServerFacts server;

@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/// `COMMAND`: describes commands, so that clients know where their keys are.
+/// Implements `COMMAND` and its subcommands. They describe the commands of the server, so that clients can find the
+/// keys among the arguments.
 ///
-/// The full list also contains commands that Murmur refuses. A client that does not find a command never sends it, and
-/// its user would not learn why it is refused. Requests for single commands or for names return served commands only.
+/// The full list also contains the commands that Murmur does not support. Some clients never send a command that is
+/// missing from the list, so their users would not see the error that explains why it is unsupported. Requests for
+/// specific commands, or for the list of names, return only supported commands.
 final class FactCommands {
 
     private final CommandTable table;
@@ -134,8 +136,8 @@ final class FactCommands {
         }
     }
 
-    /// The ten elements of Redis 7: name, arity, flags, first key, last key, step, ACL categories, tips, key
-    /// specifications, subcommands.
+    /// Describes a command with the ten elements that Redis 7 returns: name, arity, flags, first key, last key, step,
+    /// ACL categories, tips, key specifications and subcommands.
     private Reply described(CommandFacts facts) {
         List<Reply> flags = new ArrayList<>();
         facts.flags().forEach(flag -> flags.add(new Reply.Simple(flag)));

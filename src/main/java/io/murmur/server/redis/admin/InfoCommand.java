@@ -15,15 +15,17 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// `INFO`: the fields that clients and tools of Redis use. Unknown values are left out. If keys cannot be counted, the
-/// section Keyspace is left out, too: an empty one would mean that there are no keys.
+/// Implements `INFO`, with the fields that Redis clients and tools use.
+///
+/// A field is omitted if its value is unknown. The whole `Keyspace` section is omitted if the keys cannot be counted,
+/// because an empty section would mean that there are no keys.
 final class InfoCommand {
 
     private static final List<String> EVERYTHING = List.of("all", "everything");
-    /// As in Redis, these long sections are not among the default ones.
+    /// The long sections that `INFO` omits by default, as in Redis.
     private static final List<String> ON_REQUEST = List.of("Commandstats", "Latencystats");
-    /// A node accepts clients only after it has read its data. It logs every write, and never saves or rewrites a
-    /// file in a child process.
+    /// The `Persistence` section, which is constant. A node accepts clients only after it has loaded its data. It
+    /// logs every write, and it never saves or rewrites a file in a child process.
     private static final String PERSISTENCE = """
         loading:0\r
         async_loading:0\r
@@ -36,7 +38,8 @@ final class InfoCommand {
     private final ServerFacts server;
     private final BiConsumer<Call, Consumer<@Nullable String>> keyspace;
 
-    /// @param keyspace creates the lines about keys
+    /// @param keyspace computes the lines of the `Keyspace` section and passes them to the consumer, or passes null
+    ///     if the keys cannot be counted
     InfoCommand(ServerFacts server, BiConsumer<Call, Consumer<@Nullable String>> keyspace) {
         this.server = server;
         this.keyspace = keyspace;
@@ -96,7 +99,8 @@ final class InfoCommand {
                 + "\r\nuptime_in_days:" + upSeconds / 86_400 + "\r\nio_threads_active:" + server.dataThreads() + "\r\n";
     }
 
-    /// There are two connections with each reachable node, one in each direction.
+    /// Returns the `Clients` section. `cluster_connections` counts two connections for each reachable node, one in
+    /// each direction.
     private String clientLines() {
         SessionTotals sessions = server.sessions().totals();
         long peers = server.cluster().current().snapshot().nodes().stream()
@@ -109,7 +113,8 @@ final class InfoCommand {
                 + sessions.watching() + "\r\n";
     }
 
-    /// Keys are stored on disk, so there is no memory limit for them. `CONFIG GET maxmemory` returns the same.
+    /// Returns the `Memory` section. `maxmemory` is 0 (no limit), because keys are stored on disk. `CONFIG GET
+    /// maxmemory` returns the same value.
     private String memoryLines() {
         return ProcessUsage.memoryLines() + "mem_clients_normal:"
                 + server.sessions().totals().bytes()

@@ -8,20 +8,21 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Memory and CPU time of this process according to the kernel: JVM heap, database memory and everything else. Without
-/// `/proc` the result is empty.
+/// Reads the memory use and CPU time of this process from the kernel, for `INFO`. The memory includes the JVM heap,
+/// the memory of the database and everything else. On a system without `/proc`, the methods return empty strings.
 final class ProcessUsage {
 
     private static final Path KERNEL = Path.of("/proc");
-    /// Unit of CPU times in `/proc`, independent of the kernel's timer frequency.
+    /// The unit of CPU times in `/proc`. It does not depend on the kernel's timer frequency.
     private static final double TICKS_PER_SECOND = 100;
-    /// Position after the program name, which may contain blanks.
+    /// The index of the user CPU time among the fields of `/proc/self/stat`. Counting starts after the program name,
+    /// because that name may contain spaces.
     private static final int USER_TICKS_AT = 12;
 
     private ProcessUsage() {}
 
-    /// Lines for `INFO memory`. `used_memory` must come first: `redis-cli --stat` takes the first field whose name
-    /// contains that text.
+    /// Returns the lines for `INFO memory`. `used_memory` must come first, because `redis-cli --stat` takes the first
+    /// field whose name contains that text.
     static String memoryLines() {
         String status = read("self/status");
         return sizeLines("used_memory", status, "VmRSS")
@@ -39,7 +40,7 @@ final class ProcessUsage {
         return field + ":" + bytes + "\r\n" + field + "_human:" + human(bytes) + "\r\n";
     }
 
-    /// Lines for `INFO cpu`.
+    /// Returns the lines for `INFO cpu`.
     static String processorLines() {
         String line = read("self/stat");
         String[] words = line.substring(line.lastIndexOf(')') + 1).split(" ", -1);
@@ -53,7 +54,7 @@ final class ProcessUsage {
         return String.format(Locale.ROOT, "%.6f", Long.parseLong(ticks) / TICKS_PER_SECOND);
     }
 
-    /// The notation of Redis, such as `1.50M`.
+    /// Formats a size as Redis does, for example `1.50M`.
     private static String human(long bytes) {
         double number = bytes;
         int unit = 0;

@@ -17,14 +17,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// `CONFIG`, `TIME` and `LOLWUT`.
+/// Implements `CONFIG GET`, `CONFIG SET`, `TIME` and `LOLWUT`.
 final class ServerCommands {
 
     private static final String EVENTS = "notify-keyspace-events";
     private static final Reply ONLY_EVENTS = new Reply.Failure(
             "NOTSUPPORTED",
-            "CONFIG SET is served for " + EVENTS
-                    + " only: a node is managed by its configuration file and bin/murmur, not through this port.");
+            "CONFIG SET supports only " + EVENTS
+            + ". Change other settings in the node's configuration file or with bin/murmur.");
 
     private final ServerFacts server;
     private final Map<String, Supplier<String>> settings = new LinkedHashMap<>();

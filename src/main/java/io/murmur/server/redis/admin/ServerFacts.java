@@ -10,13 +10,13 @@ import io.murmur.server.redis.statistics.NodeStatistics;
 import io.murmur.tracking.Tracking;
 import java.time.InstantSource;
 
-/// Facts about this node for `INFO` and similar commands.
+/// The settings and components of this node that `INFO` and similar commands report on.
 ///
-/// @param version of Murmur
-/// @param startedMillis wall clock when the server started
-/// @param connectionsMax maximum number of connections
-/// @param argumentBytesMax maximum length of an argument
-/// @param dataThreads number of event loops
+/// @param version the version of Murmur
+/// @param startedMillis the wall-clock time at which the server started
+/// @param connectionsMax the maximum number of client connections
+/// @param argumentBytesMax the maximum length of an argument
+/// @param dataThreads the number of event loops
 public record ServerFacts(
         String version,
         long startedMillis,
@@ -33,6 +33,7 @@ public record ServerFacts(
         Tracking tracking,
         InstantSource wallClock) {
 
-    /// The version of Redis that this server is compatible with. Clients choose features by it.
+    /// The version of Redis that this server is compatible with. Clients use it to decide which features are
+    /// available.
     public static final String REDIS_VERSION = "7.2.0";
 }

@@ -10,21 +10,23 @@ import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
 
-/// `KV.SESSION`: begins or ends the causal session of a connection, or continues it on another connection.
+/// Implements `KV.SESSION`, which begins or ends the [CausalSession] of a connection. A client can continue a session
+/// on another connection by passing the session's token.
 ///
-/// Each of these commands waits until all earlier ones are answered, so that it is clear which belong to the session.
+/// Each subcommand waits until all earlier commands of the connection have their replies, so that it is clear which
+/// commands belong to the session.
 final class SessionCommands {
 
     private static final int TOKEN_AT = 2;
 
     private final ShownClusterCache cluster;
 
-    /// @param cluster defines the partitions of session tokens
+    /// @param cluster provides the cluster id and the partitions that session tokens refer to
     SessionCommands(ShownClusterCache cluster) {
         this.cluster = cluster;
     }
 
-    /// Registers them.
+    /// Registers the handlers of these commands in `registry`.
     void writeInto(CommandRegistry registry) {
         registry.serveAfterEarlier("KV.SESSION BEGIN", this::begin)
                 .serveAfterEarlier("KV.SESSION TOKEN", this::token)

@@ -9,7 +9,7 @@ import io.murmur.server.redis.statistics.KeyStatistics;
 import io.murmur.tracking.Tracking;
 import java.util.Locale;
 
-/// The lines of `INFO stats`.
+/// Builds the `Stats` section of `INFO`.
 final class StatsSection {
 
     private static final double BYTES_PER_KIB = 1024;
@@ -51,7 +51,7 @@ final class StatsSection {
         add("acl_access_denied_channel", audit.count(Audit.Reason.CHANNEL));
     }
 
-    /// Murmur never evicts a key.
+    /// Adds the key counters. `evicted_keys` is always 0, because Murmur never evicts a key.
     private void addKeys(KeyStatistics keys) {
         add("keyspace_hits", keys.hits().sum());
         add("keyspace_misses", keys.misses().sum());

@@ -13,12 +13,14 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/// `KV.TOPOLOGY`: the nodes, replicas, namespaces and leaders of the cluster in one reply.
+/// Builds the reply to `KV.TOPOLOGY`, which describes the nodes, replicas, namespaces and leaders of the cluster.
 final class TopologyCommand {
 
     private static final int NO_NODE = -1;
 
     private final Topology topology;
+    /// The index of each member in the list `nodes` of the reply. The rest of the reply refers to nodes by this
+    /// index.
     private final Map<NodeId, Integer> indexes = new TreeMap<>();
 
     private TopologyCommand(Topology topology) {
@@ -73,6 +75,7 @@ final class TopologyCommand {
                 Reply.bulk("leaders"), listOf(groups.candidates(), this::leader));
     }
 
+    /// Returns the index of the first usable candidate, or [#NO_NODE] if there is none.
     private Reply leader(List<NodeId> candidates) {
         return Reply.number(indexesOf(candidates)
                 .filter(index -> topology.members().get(index).node().isUsable())
@@ -80,7 +83,8 @@ final class TopologyCommand {
                 .orElse(NO_NODE));
     }
 
-    /// While an epoch is being applied, replicas may name a node that is not among the members yet.
+    /// Returns the indexes of `nodes`, skipping nodes that are not members. While a new epoch is being applied, a
+    /// list of replicas may name a node that is not yet in the list of members.
     private IntStream indexesOf(List<NodeId> nodes) {
         return nodes.stream().map(indexes::get).filter(Objects::nonNull).mapToInt(Integer::intValue);
     }

@@ -23,10 +23,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// `CLIENT TRACKING` and the commands around it. The errors are those of Redis.
+/// Implements the commands for client-side caching: `CLIENT TRACKING`, `CLIENT CACHING`, `CLIENT TRACKINGINFO` and
+/// `CLIENT GETREDIR`. They use the error messages of Redis.
 public final class TrackingCommands {
 
-    /// The memory of the prefixes of one connection, each counted as its bytes and [#PREFIX_WEIGHT].
+    /// The maximum memory for the prefixes of one connection. Each prefix counts as its length plus [#PREFIX_WEIGHT].
     private static final int PREFIX_BYTES_MAX = 64 << 10;
 
     private static final int PREFIX_WEIGHT = 200;
@@ -34,7 +35,7 @@ public final class TrackingCommands {
     private static final String SWITCH_OFF_FIRST =
             " before disabling tracking for this client, and then re-enabling it with a different mode.";
 
-    /// The arguments of `CLIENT TRACKING`, before they are checked against each other.
+    /// The parsed arguments of `CLIENT TRACKING`. They may still contradict each other.
     private static final class Asked {
         private final Set<Mode> modes = EnumSet.noneOf(Mode.class);
         private final List<Value> prefixes = new ArrayList<>();
@@ -50,7 +51,7 @@ public final class TrackingCommands {
         this.sessions = sessions;
     }
 
-    /// Registers them.
+    /// Registers the handlers of these commands in `registry`.
     public void writeInto(CommandRegistry registry) {
         registry.serveAfterEarlier("CLIENT TRACKING", this::tracking)
                 .serve("CLIENT CACHING", TrackingCommands::caching)
@@ -101,7 +102,9 @@ public final class TrackingCommands {
         return asked;
     }
 
-    /// @param before null if the connection does not track yet
+    /// Validates the arguments and converts them to tracking options.
+    ///
+    /// @param before the current options of the connection, or null if tracking is off
     private static TrackingOptions optionsOf(Asked asked, @Nullable TrackingOptions before) {
         boolean isBroadcast = asked.modes.contains(Mode.BCAST);
         require(isBroadcast || asked.prefixes.isEmpty(), "PREFIX option requires BCAST mode to be enabled");
@@ -122,6 +125,8 @@ public final class TrackingCommands {
         return new TrackingOptions(mode, asked.target == null ? 0 : asked.target.id(), asked.skipsOwnWrites, prefixes);
     }
 
+    /// Returns the existing and the added prefixes together, after checking their size and that none overlap. If no
+    /// prefix is added, the empty prefix is added, which matches every key.
     private static List<Value> joined(List<Value> existing, List<Value> added) {
         Set<Value> all = new TreeSet<>(existing);
         all.addAll(added.isEmpty() ? List.of(Value.EMPTY) : added);
@@ -130,8 +135,8 @@ public final class TrackingCommands {
                 .sum();
         require(
                 bytes <= PREFIX_BYTES_MAX,
-                "the prefixes of a connection may take " + PREFIX_BYTES_MAX + " bytes, each counted as its length and "
-                        + PREFIX_WEIGHT);
+                "the prefixes of a connection are limited to " + PREFIX_BYTES_MAX
+                + " bytes; each prefix counts as its length plus " + PREFIX_WEIGHT);
         for (int i = 0; i < added.size(); i++) {
             requireApart(added.get(i), existing, "an existing");
             requireApart(added.get(i), added.subList(i + 1, added.size()), "another provided");

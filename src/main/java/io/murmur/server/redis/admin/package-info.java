@@ -1,6 +1,7 @@
-/// Commands about connections, the node and the cluster: what clients ask before they ask for keys.
+/// Implements the commands about connections, the node and the cluster, such as `CLIENT`, `INFO` and `CLUSTER`.
+/// Clients typically send them before their first command on a key. No command in this package reads or writes a key.
 ///
-/// Source: the replies of Redis 7. Entry: [io.murmur.server.redis.admin.AdminCommands]. Nothing here touches a key.
+/// The replies follow Redis 7. Start reading at [io.murmur.server.redis.admin.AdminCommands].
 @NullMarked
 package io.murmur.server.redis.admin;
 

@@ -4,19 +4,19 @@ import io.murmur.encoding.KeyType;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.data.DataSupplies;
 
-/// Registers the commands on sets and hashes.
+/// Registers the set and hash commands for leaderless (`active` and `passive`) keys. The `engine` package implements
+/// the same commands for `raft` and `paxos` keys.
 public final class CollectionCommands {
 
     private final ElementAccess sets;
     private final ElementAccess hashes;
 
-    /// Commands for one start of the server.
     public CollectionCommands(DataSupplies supplies) {
         this.sets = new ElementAccess(supplies, KeyType.SET);
         this.hashes = new ElementAccess(supplies, KeyType.HASH);
     }
 
-    /// Registers them.
+    /// Registers the handlers of these commands in `registry`.
     public void writeInto(CommandRegistry registry) {
         var set = new SetCommands(sets);
         registry.serve("SADD", set::add)

@@ -23,7 +23,8 @@ import java.util.TreeSet;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Reads and changes elements of a collection.
+/// Reads and changes the elements of a leaderless set, hash or sorted set on behalf of a command handler. Each method
+/// that takes the command's key from argument 1 submits one operation and sends the reply.
 ///
 /// @param type the type that the key must have if it exists
 public record ElementAccess(DataSupplies supplies, KeyType type) {
@@ -32,11 +33,11 @@ public record ElementAccess(DataSupplies supplies, KeyType type) {
     @FunctionalInterface
     public interface OfElements {
 
-        /// The reply.
         Reply reply(ShownElements shown);
     }
 
-    /// Reads the collection at argument 1. A missing key is an empty collection.
+    /// Reads the collection at argument 1 and replies with the result of `answer`. A missing key counts as an empty
+    /// collection.
     public void read(Call call, OfElements answer) {
         Key key = key(call, 1);
         call.submit(new ClientOperation.Get(key, 0), outcome -> {
@@ -49,7 +50,8 @@ public record ElementAccess(DataSupplies supplies, KeyType type) {
         return supplies.arguments().key(call, index);
     }
 
-    /// The elements that were read; null if the read failed, or the key has another type.
+    /// Returns the visible elements from the outcome of a read, or null if the read failed or the key has another
+    /// type.
     @Nullable
     ShownElements shown(Key key, Outcome outcome) {
         if (!(outcome instanceof Outcome.Read(var object))) {
@@ -60,29 +62,29 @@ public record ElementAccess(DataSupplies supplies, KeyType type) {
         return fits ? new ShownElements(object, type, supplies.expiryOptions().now()) : null;
     }
 
-    /// The error if [#shown] is null.
+    /// Returns the error reply for an outcome for which [#shown] returned null.
     static Reply failureOf(Outcome outcome) {
         return outcome instanceof Outcome.Read ? FailureReplies.of(Failure.WRONG_TYPE) : FailureReplies.of(outcome);
     }
 
-    /// Adds elements to the collection at argument 1.
+    /// Adds or overwrites elements of the collection at argument 1.
     ///
-    /// @param entries by name; at least one
+    /// @param entries the elements by name; must not be empty
     /// @param answer converts the number of new elements to a reply
     public void put(Call call, SortedMap<Value, PutElements.Entry> entries, LongFunction<Reply> answer) {
         change(call, new PutElements(type, new ArrayList<>(entries.values())), answer);
     }
 
-    /// Removes the elements named by arguments 2 and following. Replies with the number that existed.
+    /// Removes the elements that are named from argument 2 on, and replies with the number of them that existed.
     public void remove(Call call) {
         var distinct = new TreeSet<>(namesFrom(call.request(), 2));
         change(call, new RemoveElements(type, new ArrayList<>(distinct)), Reply::number);
     }
 
-    /// Increments the number in an element of the collection at argument 1.
+    /// Adds `amount` to the number in an element of the collection at argument 1.
     ///
-    /// @param answer converts the new value to a reply
-    ///     ([io.murmur.leaderless.value.type.collection.ElementSum#shownAs])
+    /// @param answer converts the new value to a reply. See
+    ///     [io.murmur.leaderless.value.type.collection.ElementSum#shownAs] for how the value is encoded.
     public void add(Call call, Value name, long amount, LongFunction<Reply> answer) {
         change(call, new AddToElement(type, name, amount), answer);
     }
@@ -96,7 +98,7 @@ public record ElementAccess(DataSupplies supplies, KeyType type) {
                                 : FailureReplies.of(outcome)));
     }
 
-    /// The arguments from `index` on as names of elements.
+    /// Returns the arguments from `index` on as element names.
     static List<Value> namesFrom(Request request, int index) {
         List<Value> names = new ArrayList<>(request.size() - index);
         for (int i = index; i < request.size(); i++) {

@@ -4,11 +4,14 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.bytes.XxHash64;
 import io.murmur.machine.Value;
 
-/// Cursors for scanning a collection, whose elements are sorted by hash. A cursor contains 13 one bits and the upper
-/// 40 bits of a hash, because clients that store numbers as floating point (JavaScript) support only 53 bits.
+/// Encodes and decodes the cursors of `SSCAN`, `HSCAN` and `ZSCAN` on leaderless keys.
 ///
-/// Cursors of earlier versions contained whole hashes. They are still accepted; one in 16 million is mistaken for a
-/// current one.
+/// A scan visits elements in the order of their position, which is the upper 40 bits of the hash of the name. A
+/// cursor consists of a marker of 13 one bits, followed by a position. It has only 53 bits because some clients
+/// (JavaScript) store numbers as floating point.
+///
+/// Earlier releases used the whole 64-bit hash as the cursor. Such cursors are accepted too, but one in 16 million of
+/// them is mistaken for the 53-bit format.
 final class ElementCursor {
 
     private static final int PLACE_BITS = 40;
@@ -16,19 +19,19 @@ final class ElementCursor {
 
     private ElementCursor() {}
 
-    /// The position of an element.
+    /// Returns the position of an element in the scan order.
     static long placeOf(Value name) {
         return XxHash64.hash(name.bytes(), 0, name.length(), 0) >>> (Long.SIZE - PLACE_BITS);
     }
 
-    /// The cursor for a position; 0 is both the beginning and the end.
+    /// Returns the cursor for a position. The cursor 0 marks both the beginning and the end of a scan.
     static String show(long place) {
         return place == 0 ? "0" : Long.toString(MARK | place);
     }
 
-    /// The position of a client's cursor.
+    /// Returns the position that a client's cursor stands for.
     ///
-    /// @throws MalformedBytes when it is not a number of 64 bits
+    /// @throws MalformedBytes if the cursor is not an unsigned 64-bit number
     static long parse(String text) {
         try {
             long bits = Long.parseUnsignedLong(text);

@@ -7,10 +7,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/// A page of a collection, sorted by the hash of element names. So a position means the same on every node, even if
-/// elements are added or removed. Elements at the same position are always in the same page.
+/// One page of a scan over a leaderless collection.
 ///
-/// @param next position of the next page, unsigned; 0 if there is none
+/// Elements are sorted by the hash of their names. A position therefore means the same on every node, even if
+/// elements are added or removed during the scan. Elements with the same position are always on the same page.
+///
+/// @param next the position at which the next page starts, as an unsigned number; 0 if this is the last page
 record ElementPage(List<Value> names, long next) {
 
     private record Placed(long hash, Value name) {}
@@ -20,7 +22,7 @@ record ElementPage(List<Value> names, long next) {
         return byHash != 0 ? byHash : left.name.compareTo(right.name);
     };
 
-    /// At least `count` elements from position `from` on, if there are so many.
+    /// Returns the page that starts at position `from`. It has at least `count` elements, unless it is the last page.
     static ElementPage of(Collection<Value> names, long from, int count) {
         return of(names, from, count, ElementCursor::placeOf);
     }

@@ -10,34 +10,34 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Replies for elements of several types.
+/// Builds the replies that the leaderless set, hash and sorted set commands have in common.
 public final class ElementReplies {
 
     private static final Reply ONE = Reply.number(1);
 
     private ElementReplies() {}
 
-    /// 1 if the element exists, else 0.
+    /// Returns 1 if the element exists, and 0 otherwise.
     static Reply isThere(@Nullable Sibling element) {
         return element == null ? Replies.ZERO : ONE;
     }
 
-    /// The value of an element; null if it does not exist.
+    /// Returns the value of an element, or the null reply if the element does not exist.
     static Reply heldBy(@Nullable Sibling element) {
         Value value = element == null ? null : element.value();
         return value == null ? Replies.NULL : Reply.bulk(value.bytes());
     }
 
-    /// Names as bytes.
+    /// Returns each name as a bulk string.
     static List<Reply> bulks(Collection<Value> names) {
         List<Reply> replies = new ArrayList<>(names.size());
         names.forEach(name -> replies.add(Reply.bulk(name.bytes())));
         return replies;
     }
 
-    /// Names with values: nested arrays in RESP3, a flat one in RESP2.
+    /// Returns a list of names with their values. In RESP3 each pair is a nested array. In RESP2 the list is flat.
     ///
-    /// @param flat name, value, name, value...
+    /// @param flat names and values in alternating order
     public static Reply pairs(RespVersion protocol, List<Reply> flat) {
         if (protocol == RespVersion.RESP2) {
             return new Reply.Listing(flat);

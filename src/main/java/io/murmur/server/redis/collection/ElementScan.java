@@ -14,8 +14,8 @@ import java.util.SortedMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// A page of `SSCAN`, `HSCAN` or `ZSCAN`: `key cursor [MATCH pattern] [COUNT n] [NOVALUES]`. An element that exists
-/// during the whole scan is in exactly one page.
+/// One call of `SSCAN`, `HSCAN` or `ZSCAN` on a leaderless key. The arguments are `key cursor [MATCH pattern] [COUNT
+/// n] [NOVALUES]`. An element that exists during the whole scan is returned on exactly one page.
 public final class ElementScan {
 
     private static final int COUNT_DEFAULT = 10;
@@ -30,7 +30,7 @@ public final class ElementScan {
         this.from = from;
     }
 
-    /// Reads the arguments.
+    /// Parses the cursor and the options of the request.
     public static ElementScan parse(Request request) {
         ElementScan scan = new ElementScan(ElementCursor.parse(request.text(2)));
         int at = 3;
@@ -40,6 +40,7 @@ public final class ElementScan {
         return scan;
     }
 
+    /// Parses the option at argument `at`, and returns the number of arguments that it takes up.
     private int readOption(Request request, int at) {
         boolean hasArgument = at + 1 < request.size();
         if (hasArgument && request.is(at, "MATCH")) {
@@ -55,9 +56,9 @@ public final class ElementScan {
         return 2;
     }
 
-    /// Creates the reply.
+    /// Returns the next cursor and the requested page of `elements`.
     ///
-    /// @param held converts the value of an element; null to reply with names only
+    /// @param held converts the value of an element to a reply; null to return only names
     public Reply reply(SortedMap<Value, Sibling> elements, @Nullable Function<Sibling, Reply> held) {
         ElementPage page = ElementPage.of(elements.keySet(), from, count);
         List<Reply> replies = new ArrayList<>();

@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 
-/// Commands on one hash.
+/// Implements the hash commands for leaderless (`active` and `passive`) keys. The package `engine.hash` implements
+/// them for `raft` and `paxos` keys.
 final class HashCommands {
 
     private final ElementAccess hashes;

@@ -17,20 +17,26 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Random elements: `key [count [word]]`. Without a count, one element. With a positive count, that many different
-/// ones, or all. With a negative one exactly that many, possibly repeated.
+/// One call of `SRANDMEMBER`, `HRANDFIELD` or `ZRANDMEMBER` on a leaderless key. The arguments are `key [count
+/// [WITHVALUES | WITHSCORES]]`.
 ///
-/// @param count 0 if `isSingle`
-/// @param withHeld whether to reply with values, too
+/// - Without a count, the command returns one element.
+/// - With a positive count, it returns that number of distinct elements, or all elements if there are fewer.
+/// - With a negative count, it returns exactly `-count` elements, which may repeat.
+///
+/// @param isSingle whether the request has no count
+/// @param count the requested count; 0 if `isSingle`
+/// @param withHeld whether the reply also contains the values or scores
 public record RandomPick(boolean isSingle, int count, boolean withHeld) {
 
-    /// Limits for repeated elements, since they could make the reply much larger than the collection.
+    /// The limits on the elements and bytes of a reply to a negative count. Repeated elements could otherwise make
+    /// the reply much larger than the collection.
     private static final int REPEATED_MAX = 10_000;
     private static final long REPEATED_BYTES_MAX = 8 << 20;
 
-    /// Parses the arguments.
+    /// Parses the arguments of the request.
     ///
-    /// @param word the option for values; null if there is none
+    /// @param word the option that asks for values or scores; null if the command has no such option
     public static RandomPick parse(Request request, @Nullable String word) {
         if (request.size() == 2) {
             return new RandomPick(true, 0, false);
@@ -42,9 +48,9 @@ public record RandomPick(boolean isSingle, int count, boolean withHeld) {
         return new RandomPick(false, request.number(2, -REPEATED_MAX, Integer.MAX_VALUE), withHeld);
     }
 
-    /// Creates the reply.
+    /// Picks random elements and returns them as a reply.
     ///
-    /// @param held converts the value of an element
+    /// @param held converts the value of an element to a reply
     public Reply reply(SortedMap<Value, Sibling> elements, Function<Sibling, Reply> held, RespVersion protocol) {
         List<Map.Entry<Value, Sibling>> all = new ArrayList<>(elements.entrySet());
         if (isSingle) {
@@ -80,7 +86,8 @@ public record RandomPick(boolean isSingle, int count, boolean withHeld) {
             Value value = next.getValue().value();
             bytes += next.getKey().length() + (long) (withHeld && value != null ? value.length() : 0);
             if (bytes > REPEATED_BYTES_MAX) {
-                throw new MalformedBytes("so many repetitions take more than " + REPEATED_BYTES_MAX + " bytes");
+                throw new MalformedBytes(
+                "the reply would be larger than " + REPEATED_BYTES_MAX + " bytes; ask for fewer elements");
             }
             picked.add(next);
         }

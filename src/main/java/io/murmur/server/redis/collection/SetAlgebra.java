@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Commands on several sets. Each set is read by an operation of its own, so the result is not a snapshot of one
-/// moment.
+/// Implements `SINTER`, `SUNION`, `SDIFF` and `SINTERCARD` for leaderless (`active` and `passive`) keys. Each set is
+/// read by a separate operation, so the result is not an atomic snapshot.
 final class SetAlgebra {
 
     private static final String NO_KEYS = "numkeys should be greater than 0";
@@ -68,7 +68,7 @@ final class SetAlgebra {
         });
     }
 
-    /// The `LIMIT`; 0 if there is none.
+    /// Parses the `LIMIT` option at argument `at`. Returns 0 if the request has no limit.
     private static long limitAt(Request request, int at) {
         if (request.size() == at) {
             return 0;
@@ -93,6 +93,7 @@ final class SetAlgebra {
         return new Reply.Unordered(ElementReplies.bulks(members));
     }
 
+    /// Reads the sets from argument `from` (inclusive) to `to` (exclusive), and replies with the result of `answer`.
     private void readAll(Call call, int from, int to, Function<List<SortedSet<Value>>, Reply> answer) {
         Gathering gathering = new Gathering(call, to - from, answer);
         Key[] keys = new Key[to - from];
@@ -105,7 +106,8 @@ final class SetAlgebra {
         }
     }
 
-    /// Collects the members of all sets of a command, then replies, or replies with the error if a read failed.
+    /// Collects the members of all sets of one command, and replies when every read has finished. If a read failed,
+    /// the reply is the first error.
     private final class Gathering {
 
         private final Call call;

@@ -8,7 +8,8 @@ import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.data.Arguments;
 import java.util.TreeMap;
 
-/// Commands on one set.
+/// Implements the commands on a single set for leaderless (`active` and `passive`) keys. The `engine` package
+/// implements them for `raft` and `paxos` keys.
 final class SetCommands {
 
     private final ElementAccess sets;

@@ -14,25 +14,28 @@ import java.util.SortedMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The visible elements of a collection at one time.
+/// The elements of a leaderless collection that clients see at a given time.
 ///
+/// @param object the stored key, merged from the replicas that were read
 /// @param wallMillis the time that decides whether elements have expired
 public record ShownElements(StoredObject object, KeyType type, long wallMillis) {
 
-    /// For more elements than this it is faster to sort all of them first.
+    /// The maximum number of elements that are looked up one by one. For more, it is faster to sort all elements
+    /// first.
     private static final int FOUND_SINGLY_MAX = 4;
 
-    /// All elements, sorted by name.
+    /// Returns all elements, sorted by name.
     public SortedMap<Value, Sibling> all() {
         return CollectionView.of(object, type, wallMillis);
     }
 
-    /// An element; null if it does not exist.
+    /// Returns the element with this name, or null if it does not exist.
     public @Nullable Sibling find(Value name) {
         return CollectionView.find(object, new Element(type, name), wallMillis);
     }
 
-    /// Converts each element named by arguments 2 and following. `each` gets null for a missing one.
+    /// Returns a list with one reply for each element that is named from argument 2 on. The function receives null
+    /// for an element that does not exist.
     public Reply each(Request request, Function<@Nullable Sibling, Reply> each) {
         List<Value> names = ElementAccess.namesFrom(request, 2);
         SortedMap<Value, Sibling> all = names.size() > FOUND_SINGLY_MAX ? all() : null;

@@ -1,10 +1,13 @@
-/// Commands that read and change the elements of sets and hashes, and what they share with those of sorted sets
-/// (`server.redis.sortedset`): one read of the whole key, or one change of some of its elements.
+/// Implements the set and hash commands for leaderless (`active` and `passive`) keys. The `engine` package implements
+/// the same commands for `raft` and `paxos` keys. The sorted set commands in `server.redis.sortedset` share the
+/// helper classes of this package.
 ///
-/// Each element is an event of its own (`src/docs/design-types.md`, "Hashes, sets and sorted sets"). Entry:
-/// [io.murmur.server.redis.collection.CollectionCommands]. What is not here: commands on keys as a whole, whatever
-/// they hold (`server.redis.data`), and what becomes of elements that were written on both sides of a cut
-/// (`leaderless.value`).
+/// A command either reads a whole key or changes some of its elements in one operation. Each element is stored as a
+/// separate event (see "Hashes, sets and sorted sets" in `src/docs/design-types.md`).
+///
+/// Start reading at [io.murmur.server.redis.collection.CollectionCommands]. Commands on whole keys of any type are in
+/// `server.redis.data`. The package `leaderless.value` merges elements that were written concurrently, for example on
+/// both sides of a network partition.
 @NullMarked
 package io.murmur.server.redis.collection;
 

@@ -18,23 +18,24 @@ import io.murmur.server.redis.data.DataSupplies;
 import io.murmur.server.redis.data.FailureReplies;
 import java.util.function.Consumer;
 
-/// Registers the commands of this package, and implements those with two keys. Each key is changed by an operation of
-/// its own. The new key is written before the old one is deleted, so that an interrupted command never loses data.
+/// Implements `COPY`, `RENAME` and `MOVE` for leaderless (`active` and `passive`) keys, and registers all commands of
+/// this package.
+///
+/// These commands are not atomic, because each key is changed by a separate operation. The new key is written before
+/// the old key is deleted, so that an interrupted command never loses data.
 public final class CopyCommands {
 
     private static final Reply ONE = Reply.number(1);
     private static final Reply NO_SUCH_KEY = Reply.error("no such key");
     private static final Reply BOTH_THERE = new Reply.Failure(
-            "UNKNOWN", "the new key is written, and the old one may still be there, too: delete it, or try again");
+            "UNKNOWN", "the new key was written, but the old key may still exist; delete the old key, or retry");
 
     private final DataSupplies supplies;
     private final Arguments arguments;
     private final ShownClusterCache cluster;
     private final int valueBytesMax;
 
-    /// Commands for one start of the server.
-    ///
-    /// @param valueBytesMax maximum size of a restored value
+    /// @param valueBytesMax the maximum size of a value that `RESTORE` accepts
     public CopyCommands(DataSupplies supplies, ShownClusterCache cluster, int valueBytesMax) {
         this.cluster = cluster;
         this.supplies = supplies;
@@ -42,7 +43,7 @@ public final class CopyCommands {
         this.valueBytesMax = valueBytesMax;
     }
 
-    /// Registers them.
+    /// Registers the handlers of these commands in `registry`.
     public void writeInto(CommandRegistry registry) {
         var dumps = new DumpCommands(supplies, valueBytesMax);
         registry.serveAfterEarlier("COPY", this::copy)
@@ -72,6 +73,7 @@ public final class CopyCommands {
         });
     }
 
+    /// Writes the content to the key `to` and runs `then`. Replies with 0 instead if that key exists.
     private void copyIntoNothing(Call call, Key to, KeyContent carried, Runnable then) {
         read(call, to, there -> {
             if (supplies.typeOf(to, there) != null) {
@@ -110,7 +112,8 @@ public final class CopyCommands {
         return (int) database;
     }
 
-    /// As [#copy] without `REPLACE`, then deletes what was read from the old key. Concurrent writes to it stay.
+    /// Copies the key to another database, like [#copy] without `REPLACE`. Then deletes the values that were read
+    /// from the old key. A concurrent write to the old key survives.
     private void move(Call call) {
         if (cluster.mode() == ServerMode.CLUSTER) {
             throw new MalformedBytes("MOVE is not allowed in cluster mode");
@@ -131,7 +134,8 @@ public final class CopyCommands {
         });
     }
 
-    /// Deletes only what was read from the old key. Concurrent writes to it stay.
+    /// Overwrites the new key, and then deletes the values that were read from the old key. A concurrent write to the
+    /// old key survives.
     private void rename(Call call) {
         Key from = arguments.key(call, 1);
         Key to = arguments.key(call, 2);

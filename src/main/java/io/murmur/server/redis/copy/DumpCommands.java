@@ -18,7 +18,8 @@ import io.murmur.server.redis.data.DataSupplies;
 import io.murmur.server.redis.data.FailureReplies;
 import org.jspecify.annotations.Nullable;
 
-/// `DUMP` and `RESTORE`, which use the serialization format of Redis.
+/// Implements `DUMP` and `RESTORE` for leaderless (`active` and `passive`) keys. Both use the serialization format of
+/// Redis.
 final class DumpCommands {
 
     /// The maximum number of elements of a key (`murmur.replica.elements-max`).
@@ -54,11 +55,9 @@ final class DumpCommands {
         if (content instanceof Content.Unserved(var what)) {
             call.answer(new Reply.Failure(
                     "NOTSUPPORTED",
-                    "the payload holds " + what
-                            + ", which the namespace "
-                            + supplies.namespaces().of(key).name()
-                            + " does not keep; src/docs/commands.md says why. Nothing"
-                            + " was written."));
+                    "the payload contains " + what + ", which the namespace "
+                    + supplies.namespaces().of(key).name()
+                    + " cannot store; see src/docs/commands.md for the reason. Nothing was written."));
             return;
         }
         KeyContent carried = new KeyContent(content, end);
@@ -77,7 +76,9 @@ final class DumpCommands {
         });
     }
 
-    /// A value that has expired already leaves no key, as in Redis.
+    /// Writes the restored content. If it has already expired, the key is deleted or stays absent, as in Redis.
+    ///
+    /// @param empty the causal history of the key when it was read and found absent; null to overwrite any value
     private void write(Call call, Key key, KeyContent carried, @Nullable CausalPast empty) {
         boolean hasEnded = carried.expiry() != Lifetime.PLAIN
                 && carried.expiry() <= supplies.expiryOptions().now();

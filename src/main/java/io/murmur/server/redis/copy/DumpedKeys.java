@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Converts leaderless keys to the form that backups have.
+/// Converts leaderless keys to the format in which backups store them.
 public final class DumpedKeys {
 
     private DumpedKeys() {}
 
-    /// The key with all its concurrent values; null if it does not exist.
+    /// Returns the key with all its concurrent values, or null if the key does not exist.
     public static @Nullable DumpedKey of(Key key, StoredObject object, DataSupplies supplies) {
         KeyContent held = KeyContent.of(key, object, supplies);
         if (held == null) {

@@ -12,12 +12,12 @@ import io.murmur.server.redis.data.DataSupplies;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The content of a key with its expiry, to be written to another key.
+/// The value and expiry time of a leaderless key, in a form that can be dumped or written to another key.
 ///
-/// @param expiry wall milliseconds; [Lifetime#PLAIN] if it does not expire
+/// @param expiry the expiry time in milliseconds since 1970, or [Lifetime#PLAIN] if the key does not expire
 record KeyContent(Content content, long expiry) {
 
-    /// The visible content of a key; null if there is none.
+    /// Returns the content of a key as clients see it, or null if the key does not exist.
     static @Nullable KeyContent of(Key key, StoredObject object, DataSupplies supplies) {
         KeyType type = supplies.typeOf(key, object);
         if (type == null) {

@@ -21,17 +21,22 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Writes what is carried into a key, in the place of what is there.
+/// Writes a [KeyContent] to a leaderless key, replacing the key's current value.
 ///
-/// A value is one write. A collection is up to three, one after the other: what is there is deleted, the elements are
-/// put, and their end is set, since elements are events beside others and take no place but their own
-/// (`src/docs/design-types.md`, "Copying keys").
+/// A string needs one write. A collection needs up to three writes in sequence:
+///
+/// 1. Delete the current value. Each element is a separate event, so writing an element replaces only the element
+///    with the same name.
+/// 2. Write the elements.
+/// 3. Set the expiry time.
+///
+/// See "Copying keys" in `src/docs/design-types.md`.
 final class Replacement {
 
     private static final Reply HALF_DONE = new Reply.Failure(
             "UNKNOWN",
-            "the key that is written to may hold nothing now, or the new elements without their end; what they come"
-                    + " from is as it was: repeat the command, with REPLACE if it takes that");
+            "the target key may be empty, or may have the new elements without their expiry time; the source is"
+            + " unchanged. Retry the command, with REPLACE if it has that option");
 
     private final Call call;
     private final DataSupplies supplies;
@@ -41,9 +46,9 @@ final class Replacement {
     private final @Nullable CausalPast past;
     private boolean hasWritten;
 
-    /// What is written where.
+    /// The key to write and its new content.
     ///
-    /// @param empty what was known of the key when it showed nothing; null to take the place of whatever it holds
+    /// @param empty the causal history of the key when it was read and found absent; null to overwrite any value
     record Order(Key key, KeyContent carried, @Nullable CausalPast empty) {}
 
     private Replacement(Call call, DataSupplies supplies, Order order, Runnable then) {
@@ -54,7 +59,7 @@ final class Replacement {
         this.then = then;
     }
 
-    /// Writes, and goes on with `then`, or answers why it could not.
+    /// Writes the content and then runs `then`. If a write fails, replies with an error instead.
     static void write(Call call, DataSupplies supplies, Order order, Runnable then) {
         Replacement replacement = new Replacement(call, supplies, order, then);
         KeyContent carried = order.carried();
@@ -64,8 +69,8 @@ final class Replacement {
                 if (order.empty() == null) {
                     replacement.steps.add(new Mutation.Delete());
                 }
-                // The elements carry the time themselves, in case the node fails before the next step. That step
-                // is still needed: unlike these times, an expiry event applies to the whole key.
+                // The elements carry the expiry time themselves, in case the node fails before the next step. The
+                // next step is still needed, because only an expiry event applies to the whole key.
                 boolean expires = carried.expiry() != Lifetime.PLAIN
                         && supplies.expiryOptions().cluster().hasExpiringElements();
                 replacement.steps.add(
@@ -91,7 +96,8 @@ final class Replacement {
             then.run();
             return;
         }
-        // A context is for what takes the place of all: elements and ends have their own.
+        // Only a write that replaces the whole value takes a causal context. Writes of elements and of expiry times
+        // determine their own context.
         call.submit(supplies.put(key, step, step instanceof Mutation.Set ? past : null), this::written);
     }
 

@@ -1,9 +1,10 @@
-/// Commands that carry what a key holds elsewhere: to another key (`COPY`, `RENAME`), out of Murmur (`DUMP`), into it
-/// (`RESTORE`).
+/// Implements the commands that copy the value of a leaderless (`active` or `passive`) key: to another key (`COPY`,
+/// `RENAME`, `MOVE`), out of Murmur (`DUMP`) or into Murmur (`RESTORE`). Each read and each write is a separate
+/// operation on one key.
 ///
-/// Source: the replies of Redis 7, and `src/docs/design-types.md`, "Copying keys". Entry:
-/// [io.murmur.server.redis.copy.CopyCommands]. What is read and what is written are operations of their own, each on
-/// one key. What is not here: the bytes of a dump (`encoding.rdb`).
+/// The replies follow Redis 7. The design is described under "Copying keys" in `src/docs/design-types.md`. Start
+/// reading at [io.murmur.server.redis.copy.CopyCommands]. The binary format of a dump is implemented in
+/// `encoding.rdb`.
 @NullMarked
 package io.murmur.server.redis.copy;
 

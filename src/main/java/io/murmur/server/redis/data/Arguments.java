@@ -7,26 +7,27 @@ import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
 import java.util.Locale;
 
-/// Converts arguments to keys and values, without copying their bytes.
+/// Converts the arguments of a request to keys and values without copying their bytes, and creates common argument
+/// errors. Handlers use this class for keys of every protocol.
 ///
-/// @param keyBytesMax maximum length of a key
+/// @param keyBytesMax the maximum length of a key
 public record Arguments(int keyBytesMax) {
 
-    /// The key at `index`, in the database that the connection has selected.
+    /// Returns the key at argument `index`, in the database that the connection has selected.
     ///
-    /// @throws MalformedBytes when it is too long
+    /// @throws MalformedBytes if the key is too long or begins with reserved bytes
     public Key key(Call call, int index) {
         return key(call, index, call.session().database());
     }
 
-    /// The key at `index` in a database.
+    /// Returns the key at argument `index`, in the given database.
     ///
-    /// @throws MalformedBytes when it is too long
+    /// @throws MalformedBytes if the key is too long or begins with reserved bytes
     public Key key(Call call, int index, int database) {
         return key(call.request(), index, database);
     }
 
-    /// The same for a command that nobody carries out yet.
+    /// Returns the key at argument `index` of a request that is not being executed yet, and so has no [Call].
     public Key key(Request request, int index, int database) {
         byte[] bytes = request.at(index);
         if (bytes.length > keyBytesMax) {
@@ -39,23 +40,23 @@ public record Arguments(int keyBytesMax) {
         return Key.in(database, bytes);
     }
 
-    /// The value at `index`.
+    /// Returns the value at argument `index`.
     public static Value value(Request request, int index) {
         return Value.ofOwned(request.at(index));
     }
 
-    /// The error for unknown or contradicting options.
+    /// Returns the error for unknown or contradictory options.
     public static MalformedBytes syntaxError() {
         return new MalformedBytes("syntax error");
     }
 
-    /// The error for a wrong number of arguments.
+    /// Returns the error for a wrong number of arguments.
     public static MalformedBytes wrongNumber(Request request) {
         String command = request.text(0).toLowerCase(Locale.ROOT);
         return new MalformedBytes("wrong number of arguments for '" + command + "' command");
     }
 
-    /// The `COUNT` of `SCAN` and its like.
+    /// Parses the `COUNT` option of `SCAN` and similar commands.
     public static int pageSize(Request request, int index) {
         long count = request.number(index);
         if (count < 1) {

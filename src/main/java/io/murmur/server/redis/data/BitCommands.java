@@ -9,7 +9,8 @@ import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
 
-/// Registers and implements commands that read bits.
+/// Implements `GETBIT`, `BITCOUNT` and `BITPOS` for leaderless (`active` and `passive`) keys. Each command reads the
+/// whole value.
 final class BitCommands {
 
     private static final long PLACE_MAX = (1L << 32) - 1;
@@ -22,7 +23,7 @@ final class BitCommands {
         this.supplies = supplies;
     }
 
-    /// Registers them.
+    /// Registers the handlers of these commands in `registry`.
     void writeInto(CommandRegistry registry) {
         registry.serve("GETBIT", this::get).serve("BITCOUNT", this::count).serve("BITPOS", this::find);
     }
@@ -39,7 +40,7 @@ final class BitCommands {
                 return place;
             }
         } catch (MalformedBytes _) {
-            // Redis has the same error message for both cases.
+            // Redis uses the same error message for an offset that is not a number and for one that is out of range.
         }
         throw new MalformedBytes("bit offset is not an integer or out of range");
     }
@@ -54,7 +55,8 @@ final class BitCommands {
         });
     }
 
-    /// Behind the end of a value all bits are 0, unless the client gave an end.
+    /// Implements `BITPOS`. All bits past the end of the value count as 0, unless the client specified the end of the
+    /// range.
     private void find(Call call) {
         Request request = call.request();
         long bit = request.number(2);

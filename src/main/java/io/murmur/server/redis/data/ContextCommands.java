@@ -20,12 +20,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Commands of Murmur itself: they read all concurrent values, and take causal contexts, operation ids and consistency
-/// levels.
+/// Implements `KV.GET`, `KV.SET` and `KV.DEL`, which are Murmur's own commands for leaderless (`active` and
+/// `passive`) keys.
 ///
-/// A write with an id is treated as a retry unless the client adds `FIRST`. A client that forgets `FIRST` pays one
-/// more round trip. Were it the other way round, a client that forgets to mark a retry could have its write executed
-/// twice.
+/// `KV.GET` returns all concurrent values of a key, together with a causal context ([ContextToken]). A write that
+/// passes this context back supersedes exactly those values. A client can also choose the quorum of a request, and
+/// give a write an operation id so that the write is safe to retry.
+///
+/// A write with an id is treated as a retry unless the client adds `FIRST`. This default is the safe one: a client
+/// that forgets `FIRST` only pays one more round trip. With the opposite default, a client that forgets to mark a
+/// retry could have its write executed twice.
 final class ContextCommands {
 
     private final DataSupplies supplies;
@@ -103,13 +107,14 @@ final class ContextCommands {
                                 : FailureReplies.of(outcome)));
     }
 
-    /// The options `CONTEXT token`, `ID operation-id [FIRST]`, `W n [WEAK]` and `EX seconds` or `PX milliseconds`, each
-    /// at most once and in any order.
+    /// The parsed options of a write: `CONTEXT token`, `ID operation-id [FIRST]`, `W n [WEAK]`, and `EX seconds` or
+    /// `PX milliseconds`. Each option may appear once, in any order.
     private final class Options {
 
         private @Nullable CausalPast past;
         private @Nullable OperationId id;
         private boolean isFirst;
+        /// Whether the client passed a context that belongs to another key.
         private boolean isForeign;
         private boolean isWeak;
         private int writeQuorum;
@@ -156,8 +161,8 @@ final class ContextCommands {
             try {
                 return OperationId.parse(text);
             } catch (IllegalArgumentException _) {
-                throw new MalformedBytes("an operation id has 32 hexadecimal digits: 16 random ones of the client, then"
-                        + " 11 of its wall milliseconds and 5 that count");
+                throw new MalformedBytes("an operation id has 32 hexadecimal digits: 16 random digits that identify the"
+                + " client, 11 for its clock in milliseconds, and 5 for a counter");
             }
         }
     }

@@ -10,18 +10,19 @@ import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import org.jspecify.annotations.Nullable;
 
-/// A causal context as text for clients, who return it with their next write. It contains a hash of the key and a
-/// checksum.
+/// Encodes the causal context of a leaderless key as a text token. A client receives the token from a read and passes
+/// it to its next write. The token also contains a hash of the key and a checksum.
 ///
-/// Layout: `src/docs/formats.md`, "Context token". The checksum detects damage, not forgery. The replica that creates
-/// the write checks whether the events in the context exist.
+/// The layout is described under "Context token" in `src/docs/formats.md`. The checksum detects corruption, but not
+/// forgery. The replica that creates the write checks that the events in the context exist.
 public final class ContextToken {
 
     private static final TokenFormat FORMAT = new TokenFormat(1, "the context", "KV.GET");
 
     private ContextToken() {}
 
-    /// A token that has seen nothing. A write with it becomes a sibling of all values of the key.
+    /// Returns a token with an empty context. A write with this token supersedes nothing, so it becomes a sibling of
+    /// all values of the key.
     public static byte[] empty(Key key) {
         return encode(key, CausalPast.NOTHING);
     }
@@ -35,9 +36,9 @@ public final class ContextToken {
         return FORMAT.finish(out);
     }
 
-    /// Decodes a token that a client returned; null if it belongs to another key.
+    /// Decodes a token from a client. Returns null if the token belongs to another key.
     ///
-    /// @throws MalformedBytes when it is not a valid token
+    /// @throws MalformedBytes if the token is invalid
     static @Nullable CausalPast decode(Key key, byte[] token) {
         BytesReader in = FORMAT.read(token);
         boolean isOfKey = in.i64() == key.hash();

@@ -6,7 +6,8 @@ import io.murmur.leaderless.value.type.counter.CounterAdd;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;
 
-/// Commands that increment a number. Concurrent increments add up, also those on both sides of a network partition.
+/// Implements `INCR`, `DECR`, `INCRBY` and `DECRBY` for leaderless (`active` and `passive`) keys. Concurrent
+/// increments add up, even if they were made on different sides of a network partition.
 final class CounterCommands {
 
     private final DataSupplies supplies;

@@ -4,23 +4,22 @@ import io.murmur.server.redis.causal.WrittenEvents;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.CommandRegistry;
 
-/// Registers the commands on whole keys.
+/// Registers the commands that read or write a leaderless (`active` or `passive`) key as a whole, such as `GET`,
+/// `SET`, `DEL` and `EXPIRE`. The `engine` package implements the same commands for `raft` and `paxos` keys.
 public final class DataCommands {
 
     private final DataSupplies supplies;
     private final ShownClusterCache cluster;
     private final WrittenEvents written;
 
-    /// Commands for one start of the server.
-    ///
-    /// @param written events written through this server
+    /// @param written the events that were written through this server, which `WAIT` needs
     public DataCommands(DataSupplies supplies, ShownClusterCache cluster, WrittenEvents written) {
         this.supplies = supplies;
         this.cluster = cluster;
         this.written = written;
     }
 
-    /// Registers them.
+    /// Registers the handlers of these commands in `registry`.
     public void writeInto(CommandRegistry registry) {
         var read = new ReadCommands(supplies);
         registry.serve("GET", read::get)

@@ -21,23 +21,25 @@ import io.murmur.server.redis.command.Call;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What all commands on keys share.
+/// The dependencies that the handlers for leaderless (`active` and `passive`) keys share. This record also has their
+/// common helpers, which create write operations and interpret the [StoredObject] that a read returns.
 ///
-/// @param namespaces rules of each namespace, among them how conflicts are shown
+/// @param namespaces provides the settings of each namespace, including how concurrent values are resolved
 /// @param ids creates operation ids for clients that send none
-/// @param arguments converts keys
-/// @param expiryOptions parses expiry times, and tells the time
+/// @param arguments converts arguments to keys
+/// @param expiryOptions parses expiry times and provides the current time
 public record DataSupplies(
         NamespaceSource namespaces, OperationIds ids, Arguments arguments, ExpiryOptions expiryOptions) {
 
-    /// A write without a causal context, which is sent once.
+    /// Creates a write operation without a causal context. It supersedes all writes that were acknowledged before.
+    /// The operation has a new id, and is marked as its only attempt.
     public ClientOperation put(Key key, Mutation mutation) {
         return put(key, mutation, null);
     }
 
-    /// A write that is sent once.
+    /// Creates a write operation that has a new id and is marked as its only attempt.
     ///
-    /// @param past the events that it supersedes; null for all that were acknowledged before
+    /// @param past the events that the write supersedes; null for all writes that were acknowledged before
     public ClientOperation put(Key key, Mutation mutation, @Nullable CausalPast past) {
         return new ClientOperation.Put(key, mutation, past, ids.next(), AttemptCount.ONLY, 0);
     }
@@ -46,13 +48,14 @@ public record DataSupplies(
     @FunctionalInterface
     public interface OfValue {
 
-        /// Makes the reply.
+        /// Returns the reply for a value.
         ///
-        /// @param value null if the key has none
+        /// @param value the value, or null if the key does not exist
         Reply reply(@Nullable Value value);
     }
 
-    /// Reads the key at argument 1 and replies with its value. The key must not hold a collection.
+    /// Reads the key at argument 1, and replies with the result of `answer` for its value. Replies with `WRONGTYPE`
+    /// if the key holds a collection.
     public void readValue(Call call, OfValue answer) {
         Key key = arguments.key(call, 1);
         call.submit(new ClientOperation.Get(key, 0), outcome -> {
@@ -66,8 +69,8 @@ public record DataSupplies(
         });
     }
 
-    /// The value that `GET` returns: the greatest of concurrent values; null if there is none. The key must not hold a
-    /// collection.
+    /// Returns the value that `GET` returns, or null if there is none. If the key has concurrent values, this is the
+    /// first of [#visible]. The key must not hold a collection.
     public @Nullable Value shown(Key key, StoredObject object) {
         List<Sibling> siblings = object.siblings();
         if (siblings.size() == 1 && isPlain(siblings.getFirst())) {
@@ -81,8 +84,10 @@ public record DataSupplies(
         return sibling.expiry() == null && sibling.part() == null;
     }
 
-    /// When the key expires in wall milliseconds: the expiry of the value that `GET` returns, or of the last element
-    /// of a collection. [Expiry#NEVER] if it does not expire, [Lifetime#PLAIN] if the key does not exist.
+    /// Returns the expiry time of a key in milliseconds since 1970. For a string, this is the expiry time of the
+    /// value that `GET` returns. For a collection, it is the latest expiry time of any element.
+    ///
+    /// Returns [Expiry#NEVER] if the key does not expire, and [Lifetime#PLAIN] if the key does not exist.
     public long endOf(Key key, StoredObject object) {
         if (!isCollection(key, object)) {
             List<Sibling> visible = visible(key, object);
@@ -99,12 +104,12 @@ public record DataSupplies(
         return end;
     }
 
-    /// The type of the key as clients see it; null if the key does not exist.
+    /// Returns the type of the key as clients see it, or null if the key does not exist.
     public @Nullable KeyType typeOf(Key key, StoredObject object) {
         return object.typeAt(namespaces.of(key).conflict(), expiryOptions.now());
     }
 
-    /// Whether the key holds a collection.
+    /// Returns whether the key holds a set, a hash or a sorted set.
     boolean isCollection(Key key, StoredObject object) {
         for (Sibling sibling : object.siblings()) {
             Element element = sibling.element();
@@ -116,14 +121,16 @@ public record DataSupplies(
         return false;
     }
 
-    /// The concurrent values of a key, the one that `GET` returns first. The key must not hold a collection.
+    /// Returns the concurrent values of a key that clients see. The greatest value comes first, and is the one that
+    /// `GET` returns. The key must not hold a collection.
     public List<Sibling> visible(Key key, StoredObject object) {
         return object.visible(namespaces.of(key).conflict(), expiryOptions.now());
     }
 
-    /// Adds the namespace of a key to an error that it would not get in every namespace.
+    /// Appends the namespace of a key to an error message. Use this for an error that the same command would not get
+    /// in every namespace.
     ///
-    /// @param at the place of the key in `request`
+    /// @param at the index of the key in `request`
     public Reply withNamespace(Reply error, Request request, int at) {
         return error instanceof Reply.Failure(var code, var sentence)
                 ? new Reply.Failure(

@@ -16,16 +16,17 @@ import io.murmur.server.redis.command.Call;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 
-/// Commands that read and set expiry times.
+/// Implements the commands that read and set expiry times, for leaderless (`active` and `passive`) keys. The `engine`
+/// package implements them for `raft` and `paxos` keys.
 ///
-/// An expiry is an event of its own. It supersedes expiries that were acknowledged before, but never a value. Of
-/// concurrent expiries the latest time counts.
+/// An expiry is stored as a separate event. It supersedes the expiries that were acknowledged before, but it never
+/// supersedes a value. If expiries are concurrent, the latest expiry time wins.
 final class ExpiryCommands {
 
     private static final Reply CONDITIONS = new Reply.Failure(
             "NOTSUPPORTED",
-            "NX, XX, GT and LT need a key of a namespace with protocol = raft or paxos: they compare with an end that"
-                    + " replicas may see differently. Of concurrent ends the longest counts. Nothing was written.");
+            "NX, XX, GT and LT need a key of a namespace with protocol = raft or paxos, because other replicas may"
+            + " see a different expiry time. Here the latest of concurrent expiry times wins. Nothing was written.");
 
     private static final Reply NO_KEY = Reply.number(-2);
     private static final Reply NO_END = Reply.number(-1);
@@ -58,7 +59,7 @@ final class ExpiryCommands {
         expire(call, ExpiryOptions.Unit.PXAT);
     }
 
-    /// A time in the past deletes the key at once.
+    /// Sets the expiry time of a key. A time in the past deletes the key immediately.
     private void expire(Call call, ExpiryOptions.Unit unit) {
         Request request = call.request();
         if (request.size() > 3) {
@@ -89,10 +90,13 @@ final class ExpiryCommands {
         return request.is(index, "NX") || request.is(index, "XX") || request.is(index, "GT") || request.is(index, "LT");
     }
 
+    /// Creates the operation that sets the expiry time of a key. With [Lifetime#PLAIN], the operation deletes the
+    /// key.
     private ClientOperation put(Key key, long end) {
         return supplies.put(key, Mutation.of(null, end));
     }
 
+    /// Implements `PERSIST`. A read determines the reply, and the write that follows removes the expiry time.
     void persist(Call call) {
         Key key = arguments.key(call, 1);
         Both both = new Both(call);
@@ -105,7 +109,7 @@ final class ExpiryCommands {
         call.submit(put(key, Lifetime.ENDLESS), both::written);
     }
 
-    /// Sets the expiry only after a read has shown that the key has a value to return.
+    /// Implements `GETEX`. Sets the expiry time only after a read has found a value to return.
     void getEx(Call call) {
         Request request = call.request();
         Key key = arguments.key(call, 1);
@@ -156,11 +160,13 @@ final class ExpiryCommands {
         tell(call, end -> end);
     }
 
-    /// Rounds as Redis does.
+    /// Converts milliseconds to the nearest whole second, as Redis does.
     private static long inSeconds(long millis) {
         return (millis + MILLIS_PER_SECOND / 2) / MILLIS_PER_SECOND;
     }
 
+    /// Reads the expiry time of the key, and replies with the result of `words`. Replies with -2 if the key does not
+    /// exist, and with -1 if it does not expire.
     private void tell(Call call, LongUnaryOperator words) {
         Key key = arguments.key(call, 1);
         call.submit(new ClientOperation.Get(key, 0), outcome -> {
@@ -176,7 +182,7 @@ final class ExpiryCommands {
         });
     }
 
-    /// A read followed by a write, with one reply for both.
+    /// Combines the outcomes of a read and of the write that follows it into one reply.
     private final class Both {
 
         private final Call call;
@@ -202,8 +208,8 @@ final class ExpiryCommands {
             }
         }
 
-        /// The replica that coordinates the write may lack the value that the read returned. In that case nothing
-        /// was written.
+        /// Replies when the write has finished. The replica that coordinates the write may lack the value that the
+        /// read returned. In that case nothing was written, and the client is told to retry.
         void written(Outcome outcome) {
             if (isAbsent(outcome) && showed) {
                 call.answer(FailureReplies.of(Failure.TRY_AGAIN));

@@ -7,14 +7,15 @@ import io.murmur.server.redis.cluster.ClusterView;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Parses expiry times in the notation of Redis.
+/// Parses the expiry options of Redis (`EX`, `PX`, `EXAT` and `PXAT`) for leaderless keys, and provides the current
+/// time.
 ///
-/// @param cluster tells the time, corrected by the clocks of the other nodes
+/// @param cluster provides the current time, corrected by the clocks of the other nodes
 public record ExpiryOptions(ClusterView cluster) {
 
     private static final long MILLIS_PER_SECOND = 1_000;
 
-    /// The options that set an expiry.
+    /// The options that set an expiry time.
     enum Unit {
         /// Seconds from now.
         EX(MILLIS_PER_SECOND, true),
@@ -34,7 +35,7 @@ public record ExpiryOptions(ClusterView cluster) {
         }
     }
 
-    /// The option at `index`, or null if it is none of these.
+    /// Returns the option at argument `index`, or null if that argument is not an expiry option.
     static @Nullable Unit unitAt(Request request, int index) {
         for (Unit unit : Unit.values()) {
             if (request.is(index, unit.name())) {
@@ -44,29 +45,33 @@ public record ExpiryOptions(ClusterView cluster) {
         return null;
     }
 
-    /// The time that decides whether a value has expired, in wall milliseconds.
+    /// Returns the time that decides whether a value has expired, in milliseconds since 1970.
     public long now() {
         return cluster.wallMillis();
     }
 
-    /// The time to which a relative expiry is added, in wall milliseconds.
+    /// Returns the time to which a relative expiry is added, in milliseconds since 1970. It can be later than [#now]
+    /// if the clocks of the nodes disagree.
     public long countedFrom() {
         return cluster.latestMillis();
     }
 
-    /// Time until `end` in milliseconds, as `TTL` shows it; 0 if it is past.
+    /// Returns the milliseconds until `end`, as `PTTL` reports them, or 0 if that time has passed.
     long millisUntil(long end) {
         return Math.max(0, end - countedFrom());
     }
 
-    /// Whether an expiry given in `unit` is in the past.
+    /// Returns whether an expiry time is in the past.
+    ///
+    /// @param unit the option with which the client specified the time
     boolean isPast(long end, Unit unit) {
         return end <= (unit.isFromNow ? countedFrom() : now());
     }
 
-    /// Parses an expiry. The result is in wall milliseconds, and may be in the past or negative.
+    /// Parses the expiry time at argument `index`, and returns it in milliseconds since 1970. The result may be in
+    /// the past, or even negative.
     ///
-    /// @throws MalformedBytes when it is not a number, or out of range
+    /// @throws MalformedBytes if the argument is not a number or is out of range
     long at(Request request, int index, Unit unit) {
         long number = request.number(index);
         long from = unit.isFromNow ? countedFrom() : 0;
@@ -76,7 +81,8 @@ public record ExpiryOptions(ClusterView cluster) {
         return from + number * unit.millis;
     }
 
-    /// Parses the expiry of a write. It must be in the future, as in Redis.
+    /// Parses the expiry time of a write such as `SET`, and returns it in milliseconds since 1970. As in Redis, the
+    /// argument must be positive.
     long ofWrite(Request request, int index, Unit unit) {
         if (request.number(index) <= 0) {
             throw invalid(request);

@@ -4,31 +4,31 @@ import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.resp.Reply;
 
-/// Converts failed operations to error replies. Every error except `UNKNOWN` means that the operation was surely not
-/// executed.
+/// Converts failed operations to error replies, for keys of every protocol. Every error except `UNKNOWN` guarantees
+/// that the operation was not executed.
 public final class FailureReplies {
 
     private static final Reply OVERLOADED =
-            reply("OVERLOADED", "more is in flight than this node takes; not executed, try again a little later");
+            reply("OVERLOADED", "this node has too many requests in flight; not executed, try again shortly");
     private static final Reply TOO_FEW =
-            reply("CLUSTERDOWN", "fewer replicas of the key can be reached than it needs; nothing was sent");
+            reply("CLUSTERDOWN", "too few replicas of the key are reachable; not executed");
     private static final Reply TRY_AGAIN = reply(
             "TRYAGAIN",
             "the replicas did not answer in time, or the partition map just changed; not executed, try again");
     private static final Reply UNKNOWN = reply(
             "UNKNOWN",
-            "the write may or may not have happened; repeated with the same ID it takes effect at most once");
+            "the write may or may not have been applied; a retry with the same ID takes effect at most once");
     private static final Reply SIBLINGS =
             reply("TOOMANYSIBLINGS", "the key has too many concurrent values; write it with the CONTEXT of a KV.GET");
     private static final Reply DISK_FULL =
-            reply("DISKFULL", "the disk has no room for a write; reads go on; not executed");
+            reply("DISKFULL", "the disk is too full for writes, but reads still work; not executed");
     private static final Reply CLOCK_AHEAD =
-            reply("CLOCKAHEAD", "the clock of the node differs too much from the others'; not executed");
+            reply("CLOCKAHEAD", "the node's clock differs too much from those of the other nodes; not executed");
     private static final Reply FOREIGN =
-            reply("FOREIGNCONTEXT", "the context was not given out by this cluster for this key; not executed");
+            reply("FOREIGNCONTEXT", "the context was not issued by this cluster for this key; not executed");
     private static final Reply CORRUPT =
-            reply("ROTTEN", "the stored object does not pass its checksum on the node that was asked; not executed");
-    private static final Reply NO_SUCH_KEY = reply("NOSUCHKEY", "the key shows no value that could expire");
+            reply("ROTTEN", "the stored value has a wrong checksum on the node that read it; not executed");
+    private static final Reply NO_SUCH_KEY = reply("NOSUCHKEY", "the key has no value that could expire");
     private static final Reply NOT_A_NUMBER = Reply.error("value is not an integer or out of range");
     private static final Reply OUT_OF_RANGE = Reply.error("increment or decrement would overflow");
     private static final Reply WRONG_TYPE =
@@ -42,7 +42,7 @@ public final class FailureReplies {
 
     private FailureReplies() {}
 
-    /// The reply to a failure.
+    /// Returns the error reply for a failure.
     public static Reply of(Failure failure) {
         return switch (failure) {
             case OVERLOADED -> OVERLOADED;
@@ -62,12 +62,12 @@ public final class FailureReplies {
         };
     }
 
-    /// The reply to an outcome that the command did not expect.
+    /// Returns the error reply for an outcome that is not the success that the command expected.
     public static Reply of(Outcome outcome) {
         return outcome instanceof Outcome.Failed(var failure) ? of(failure) : UNEXPECTED;
     }
 
-    /// The reply when some writes of one command failed and others succeeded.
+    /// Returns the error reply for a command in which some writes failed and others succeeded.
     static Reply ofSome() {
         return SOME;
     }

@@ -5,19 +5,22 @@ import io.murmur.leaderless.replica.event.Provenance;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Key;
 
-/// The size of a key in a replica's database (`src/docs/formats.md`, "Keys of the database").
+/// Computes the disk space that a leaderless key takes on one replica, for `MEMORY USAGE`. The rows are described
+/// under "Keys of the database" in `src/docs/formats.md`.
 final class Footprint {
 
-    /// Partition and hash, which precede the key in object and index rows.
+    /// The size of the partition and the hash, which precede the key in object rows and index rows.
     private static final int PREFIX_BYTES = 10;
-    /// Partition, actor and counter: the key of a row in the dot index. Its value is the user's key.
+    /// The size of a row key in the dot index: partition, writer and counter. The value of such a row is the user's
+    /// key.
     private static final int EVENT_BYTES = 26;
-    /// The origin of an object always has the same length.
+    /// A placeholder for the origin of an object. Any origin will do, because all origins have the same encoded
+    /// length.
     private static final Provenance ANY_ARRIVAL = new Provenance(Provenance.Way.WRITTEN, 1L << 41);
 
     private Footprint() {}
 
-    /// Total size of all rows that exist for this key, before compression.
+    /// Returns the total size of all rows of this key, before compression.
     static long bytesOf(Key key, StoredObject object) {
         long rows = 2L * (PREFIX_BYTES + key.length())
                 + object.encoded().length

@@ -18,7 +18,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Registers and implements `PFADD`, `PFCOUNT` and `PFMERGE`.
+/// Implements `PFADD`, `PFCOUNT` and `PFMERGE` for leaderless (`active` and `passive`) keys. The `engine` package
+/// implements them for `raft` and `paxos` keys.
 final class HyperLogLogCommands {
 
     private final DataSupplies supplies;
@@ -27,7 +28,7 @@ final class HyperLogLogCommands {
         this.supplies = supplies;
     }
 
-    /// Registers them.
+    /// Registers the handlers of these commands in `registry`.
     void writeInto(CommandRegistry registry) {
         registry.serve("PFADD", this::add).serve("PFCOUNT", this::count).serveAfterEarlier("PFMERGE", this::merge);
     }
@@ -45,7 +46,8 @@ final class HyperLogLogCommands {
         readAll(call, 1, all -> call.answer(Reply.number(HyperLogLog.union(all).estimate())));
     }
 
-    /// `PFMERGE`: adds the registers of all sources to the key. The key itself need not be read.
+    /// Implements `PFMERGE`: reads all source keys, and adds their registers to the target key. The target key does
+    /// not have to be read.
     private void merge(Call call) {
         if (call.request().size() == 2) {
             unite(call, HyperLogLog.EMPTY, _ -> Replies.OK);
@@ -54,6 +56,7 @@ final class HyperLogLogCommands {
         }
     }
 
+    /// Merges the registers of `seen` into the key at argument 1.
     private void unite(Call call, HyperLogLog seen, Function<Outcome.Written, Reply> answer) {
         Key key = supplies.arguments().key(call, 1);
         call.submit(
@@ -64,8 +67,8 @@ final class HyperLogLogCommands {
                                 : FailureReplies.of(outcome)));
     }
 
-    /// Reads the keys from argument `from` on. Each is read by an operation of its own, so the result is not a
-    /// snapshot of one moment.
+    /// Reads the keys from argument `from` on. Each key is read by a separate operation, so the result is not an
+    /// atomic snapshot.
     private void readAll(Call call, int from, Consumer<List<HyperLogLog>> then) {
         Request request = call.request();
         List<Key> keys = new ArrayList<>(request.size() - from);
@@ -78,7 +81,8 @@ final class HyperLogLogCommands {
         }
     }
 
-    /// Collects the HyperLogLogs of all keys of a command, or replies with the error if a read failed.
+    /// Collects the HyperLogLogs of all keys of one command, and passes them on when every read has finished. If a
+    /// read failed, replies with the first error instead.
     private final class Gathering {
 
         private final Call call;

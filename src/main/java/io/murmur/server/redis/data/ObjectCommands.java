@@ -12,7 +12,8 @@ import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
 import java.util.function.BiFunction;
 
-/// `OBJECT` and `MEMORY USAGE`: read a key, and describe how it is stored.
+/// Implements `OBJECT` and `MEMORY USAGE` for leaderless (`active` and `passive`) keys. These commands read a key and
+/// describe how it is stored.
 final class ObjectCommands {
 
     private static final int KEY_AT = 2;
@@ -26,7 +27,7 @@ final class ObjectCommands {
         this.supplies = supplies;
     }
 
-    /// Registers them.
+    /// Registers the handlers of these commands in `registry`.
     void writeInto(CommandRegistry registry) {
         registry.serve(
                         "OBJECT ENCODING",
@@ -48,7 +49,7 @@ final class ObjectCommands {
         look(call, (_, object) -> Reply.number(Footprint.bytesOf(key, object)));
     }
 
-    /// Replies with null if the key does not exist.
+    /// Reads the key and replies with the result of `shown`, or with null if the key does not exist.
     private void look(Call call, BiFunction<KeyType, StoredObject, Reply> shown) {
         Key key = supplies.arguments().key(call, KEY_AT);
         call.submit(new ClientOperation.Get(key, 0), outcome -> {

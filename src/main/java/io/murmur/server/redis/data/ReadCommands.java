@@ -14,8 +14,10 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Commands that read whole values, or check whether keys exist. Each key is read by an operation of its own, whatever
-/// its slot.
+/// Implements `GET` and the other commands that read whole values or check whether keys exist, for leaderless
+/// (`active` and `passive`) keys. The `engine` package implements the same commands for `raft` and `paxos` keys.
+///
+/// A command with several keys reads each key in a separate operation, so the keys may be in different slots.
 public final class ReadCommands {
 
     private static final Reply FOUND = Reply.number(1);
@@ -35,7 +37,7 @@ public final class ReadCommands {
         supplies.readValue(call, value -> value == null ? Replies.ZERO : Reply.number(value.length()));
     }
 
-    /// `GETRANGE`: both ends are inclusive, and negative numbers count from the end.
+    /// Implements `GETRANGE`. Both offsets are inclusive, and negative offsets count from the end.
     void range(Call call) {
         long first = call.request().number(2);
         long last = call.request().number(3);
@@ -44,8 +46,7 @@ public final class ReadCommands {
 
     private static byte[] part(byte[] bytes, long first, long last) {
         long from = Math.max(0, first < 0 ? bytes.length + first : first);
-        // A position before the beginning means the beginning, unless the range is reversed. This is the behaviour of
-        // Redis.
+        // As in Redis, an offset before the start of the value means the start, unless the range is reversed.
         boolean isTurned = first < 0 && last < 0 && first > last;
         long to = 1 + Math.min(bytes.length - 1, Math.max(0, last < 0 ? bytes.length + last : last));
         return isTurned || from >= to ? new byte[0] : Arrays.copyOfRange(bytes, (int) from, (int) to);
@@ -61,7 +62,7 @@ public final class ReadCommands {
                                 : FailureReplies.of(outcome)));
     }
 
-    /// The name that Redis has for a type.
+    /// Returns the name that `TYPE` reports for a type.
     public static String wordOf(@Nullable KeyType type) {
         return switch (type) {
             case null -> "none";
@@ -94,6 +95,10 @@ public final class ReadCommands {
         return value == null ? Replies.NULL : Reply.bulk(value.bytes());
     }
 
+    /// Reads every key of the request, and replies when all reads have finished.
+    ///
+    /// @param each converts one key to a reply
+    /// @param together combines the replies of all keys
     private void many(Call call, OfObject each, Function<List<Reply>, Reply> together) {
         Gathering gathering = new Gathering(call, each, call.request().size() - 1, together);
         Key[] keys = new Key[gathering.waiting];
@@ -106,7 +111,8 @@ public final class ReadCommands {
         }
     }
 
-    /// Collects the values of all keys of one command, then replies, or replies with the error if a read failed.
+    /// Collects the values of all keys of one command, and replies when every read has finished. If a read failed,
+    /// the reply is the first error.
     private static final class Gathering {
 
         private final Call call;

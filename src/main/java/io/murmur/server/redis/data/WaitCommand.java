@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// `WAIT numreplicas timeout`: the number of replicas, apart from one, that durably hold all writes of this
-/// connection. It asks about each partition that was written to since the last `WAIT`, and replies with the smallest
-/// number.
+/// Implements `WAIT` and `WAITAOF`, for the writes of a connection to keys of every protocol.
+///
+/// `WAIT numreplicas timeout` returns the number of replicas that durably hold all writes of this connection, minus
+/// one. Redis does not count its primary, and here one replica takes the place of the primary. The command queries
+/// each partition whose leaderless keys were written since the last `WAIT`, and returns the smallest count.
 ///
 /// `WAITAOF numlocal numreplicas timeout` does the same, and reports the first replica as the local one.
 final class WaitCommand {
@@ -23,13 +25,14 @@ final class WaitCommand {
     private final WrittenEvents written;
     private final ShownClusterCache cluster;
 
-    /// @param written events written through this server
+    /// @param written the events that were written through this server
     WaitCommand(WrittenEvents written, ShownClusterCache cluster) {
         this.written = written;
         this.cluster = cluster;
     }
 
-    /// Registers the commands. They wait until earlier commands are answered, since they are about their writes.
+    /// Registers both commands. They start only after all earlier commands have their replies, because they report on
+    /// the writes of those commands.
     void writeInto(CommandRegistry registry) {
         registry.serveAfterEarlier("WAIT", call -> begin(call, 1, WaitCommand::others))
                 .serveAfterEarlier("WAITAOF", this::beginSynced);
@@ -42,16 +45,18 @@ final class WaitCommand {
     private void beginSynced(Call call) {
         var _ = call.request().number(1, 0, 1);
         begin(call, 2, holding -> {
-            // With durability = os, replicas do not report when a write has reached their disks.
+            // With `durability = os`, replicas do not report when a write has reached their disks.
             int synced = call.session().writes().areSynced() ? holding : 0;
             return Reply.listing(Reply.number(Math.min(1, synced)), others(synced));
         });
     }
 
-    /// @param at the position of the number of replicas, which the timeout follows
+    /// Starts waiting for the replicas.
+    ///
+    /// @param at the index of the argument `numreplicas`, which the timeout follows
     /// @param reply creates the reply from the number of replicas that hold all writes
     private void begin(Call call, int at, IntFunction<Reply> reply) {
-        // Redis does not count the primary. Here one replica takes its place.
+        // Add one for the replica that takes the place of Redis's primary.
         int replicas = 1 + call.request().number(at, 0, Integer.MAX_VALUE - 1);
         long given = call.request().number(at + 1, "timeout is not an integer or out of range");
         if (given < 0 || given > Integer.MAX_VALUE) {
@@ -61,7 +66,8 @@ final class WaitCommand {
         int waitMillis = timeout == 0 ? Integer.MAX_VALUE : timeout;
         int all = cluster.current().snapshot().replicas().getFirst().size();
         List<Integer> partitions = call.session().writes().unconfirmed(replicas);
-        // A leader answers when a majority holds a write, and nobody asks the others.
+        // A `raft` or `paxos` write is acknowledged once a majority holds it. The other replicas are not queried, so
+        // only a majority is known to hold such a write.
         int known = call.session().order().hasWritten() ? Quorums.majorityOf(all) : all;
         Round round = new Round(call, reply, replicas, known, partitions.size());
         if (partitions.isEmpty()) {
@@ -75,7 +81,7 @@ final class WaitCommand {
         }
     }
 
-    /// Collects the answers for all partitions.
+    /// Collects the replica counts of all partitions, and replies with the smallest.
     private static final class Round {
 
         private final Call call;

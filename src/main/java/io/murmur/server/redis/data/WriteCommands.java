@@ -15,14 +15,32 @@ import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
 import org.jspecify.annotations.Nullable;
 
-/// `SET` and other plain writes. They carry no causal context, so each supersedes all writes that were acknowledged
-/// before. Their operation ids are created by the server.
+/// Implements `SET`, `SETEX`, `PSETEX`, `MSET`, `DEL` and `UNLINK` for leaderless (`active` and `passive`) keys.
+/// Commands on `raft` and `paxos` keys never reach this class: [io.murmur.server.redis.group.GroupRouter] sends them
+/// to their group, where the `engine` package executes them.
+///
+/// A write takes three steps:
+///
+/// 1. The handler parses the request and creates one [ClientOperation] per key.
+/// 2. [Call#submit] passes the operation to a coordinator, which replicates the write
+///    ([io.murmur.leaderless.operation.WriteMachine]).
+/// 3. When enough replicas have stored the write, or when the write fails, a callback converts the [Outcome] to the
+///    reply.
+///
+/// These commands carry no causal context, so each write supersedes all writes to its key that were acknowledged
+/// before. The server creates their operation ids. A client that wants to pass its own context or id uses
+/// [ContextCommands].
+///
+/// For the whole path of a write, see "A SET without a leader" in `src/docs/architecture.md`.
 final class WriteCommands {
 
     private static final Reply ONE_WINNER = new Reply.Failure(
             "NOTSUPPORTED",
-            "SET with NX, XX, GET or IFEQ needs a key of a namespace with protocol = raft or paxos: only one client"
-                    + " may win. KV.SET with the CONTEXT of KV.GET shows concurrent writes. Nothing was written.");
+            "SET with NX, XX, GET or IFEQ needs a key of a namespace with protocol = raft or paxos, where only one"
+            + " client can win. Here, use KV.GET and KV.SET with CONTEXT to detect concurrent writes."
+            + " Nothing was written.");
+    /// The options of `SET` that depend on the current value. They cannot be atomic for a leaderless key, because
+    /// several replicas may accept writes at the same time.
     private static final NameTable<Reply> REFUSED_OPTIONS = new NameTable<>(16);
 
     static {
@@ -37,6 +55,7 @@ final class WriteCommands {
         this.supplies = supplies;
     }
 
+    /// Implements `SET key value [EX seconds | PX milliseconds | EXAT time | PXAT time | KEEPTTL]`.
     void set(Call call) {
         Request request = call.request();
         Options options = new Options(request);
@@ -47,14 +66,21 @@ final class WriteCommands {
         }
     }
 
+    /// Implements `SETEX key seconds value`.
     void setEx(Call call) {
         write(call, 3, supplies.expiryOptions().ofWrite(call.request(), 2, ExpiryOptions.Unit.EX));
     }
 
+    /// Implements `PSETEX key milliseconds value`.
     void psetEx(Call call) {
         write(call, 3, supplies.expiryOptions().ofWrite(call.request(), 2, ExpiryOptions.Unit.PX));
     }
 
+    /// Submits a write of the key at argument 1, and replies when the write has finished.
+    ///
+    /// @param valueAt the index of the argument that holds the value
+    /// @param end the expiry time in milliseconds since 1970, [Lifetime#PLAIN] for no expiry, or [Lifetime#KEPT] to
+    ///     keep the key's current expiry time
     private void write(Call call, int valueAt, long end) {
         Key key = supplies.arguments().key(call, 1);
         call.submit(
@@ -62,10 +88,11 @@ final class WriteCommands {
                 outcome -> call.answer(outcome instanceof Outcome.Written ? Replies.OK : FailureReplies.of(outcome)));
     }
 
-    /// The options of `SET`: at most one expiry. Options that Murmur does not support are refused.
+    /// The parsed options of `SET`. A request may have at most one expiry option.
     private final class Options {
 
         private long expiry = Lifetime.PLAIN;
+        /// The error reply if the request has an unsupported option, and null otherwise.
         private @Nullable Reply refusal;
 
         Options(Request request) {
@@ -89,6 +116,8 @@ final class WriteCommands {
         }
     }
 
+    /// Implements `MSET key value [key value ...]`. Each key is written by a separate operation, so the command is
+    /// not atomic.
     void mset(Call call) {
         Request request = call.request();
         if (request.size() % 2 == 0) {
@@ -101,6 +130,8 @@ final class WriteCommands {
         submitAll(writes, new Gathering(call, writes.length, false));
     }
 
+    /// Implements `DEL` and `UNLINK`. Each key is deleted by a separate operation. The reply is the number of keys
+    /// that existed.
     void delete(Call call) {
         Request request = call.request();
         ClientOperation[] writes = new ClientOperation[request.size() - 1];
@@ -116,12 +147,17 @@ final class WriteCommands {
         }
     }
 
+    /// Creates a write without an expiry time. If `value` is null, the write deletes the key.
     private ClientOperation plain(Key key, @Nullable Value value) {
         return supplies.put(key, Mutation.of(value, Lifetime.PLAIN));
     }
 
-    /// Collects the outcomes of all writes of one command. The reply says that all succeeded, that none was
-    /// executed, or that it is unknown which were.
+    /// Collects the outcomes of all writes of one `MSET` or `DEL`, and replies when the last write has finished.
+    ///
+    /// - If all writes succeeded, the reply is `OK` or the number of deleted keys.
+    /// - If only some succeeded, the reply is the error `UNKNOWN`.
+    /// - If none succeeded, the reply is the error of one write. `UNKNOWN` takes precedence, because any other error
+    ///   tells the client that nothing was executed.
     private static final class Gathering {
 
         private final Call call;

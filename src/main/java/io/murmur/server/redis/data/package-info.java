@@ -1,11 +1,15 @@
-/// Commands that read, write and delete whole keys: they turn arguments into operations, and outcomes into replies.
+/// Implements the commands that read, write and delete whole leaderless (`active` and `passive`) keys. The `engine`
+/// package implements the same commands for `raft` and `paxos` keys.
 ///
-/// Strings, counters, bits and HyperLogLogs are such keys. Commands that read bits read the whole value, as `GET` does;
-/// there are none that change bits, since replicas merge whole values. Of the elements of a HyperLogLog only the
-/// registers go to replicas, which merge them ([io.murmur.leaderless.value.type.hyperloglog.Registers]).
+/// A handler converts the arguments of a request to operations, and converts their outcomes to a reply. The package
+/// `actor.coordinator` executes the operations, and `server.redis.connection` sends the replies in request order.
 ///
-/// Source: the replies of Redis 7. Entry: [io.murmur.server.redis.data.DataCommands]. `actor.coordinator` carries
-/// operations out, and `server.redis.connection` keeps the order of replies.
+/// Strings, counters, bitmaps and HyperLogLogs are handled here. A command that reads bits reads the whole value, as
+/// `GET` does. No command changes single bits, because replicas merge whole values. `PFADD` sends only the registers
+/// to the replicas, not the elements, and the replicas merge them
+/// ([io.murmur.leaderless.value.type.hyperloglog.Registers]).
+///
+/// The replies follow Redis 7. Start reading at [io.murmur.server.redis.data.DataCommands].
 @NullMarked
 package io.murmur.server.redis.data;
 

@@ -12,7 +12,8 @@ import io.murmur.server.redis.data.Arguments;
 import java.util.Collections;
 import java.util.List;
 
-/// Commands for ranges and ranks of a sorted set.
+/// Implements the range and rank commands of sorted sets, such as `ZRANGE`, `ZCOUNT` and `ZRANK`, for leaderless
+/// (`active` and `passive`) keys. Each command reads the whole set and sorts it.
 final class RangeCommands {
 
     private final ElementAccess sorted;

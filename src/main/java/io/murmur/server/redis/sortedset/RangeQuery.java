@@ -7,11 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The range that a command requests: by rank, by score or by member, in either direction.
+/// The parsed arguments of a range command on a leaderless sorted set. The range is by rank, by score or by member,
+/// in ascending or descending order.
 ///
-/// @param range null for a range by rank
-/// @param start the first rank; negative numbers count from the end
-/// @param stop the last rank; negative numbers count from the end
+/// @param range the range of scores or members; null for a range by rank
+/// @param start the first rank; a negative rank counts from the end
+/// @param stop the last rank; a negative rank counts from the end
 record RangeQuery(@Nullable RankedRange range, long start, long stop, Options options) {
 
     private static final List<String> OF_ANY = List.of("BYSCORE", "BYLEX", "REV", "LIMIT", "WITHSCORES");
@@ -64,7 +65,9 @@ record RangeQuery(@Nullable RankedRange range, long start, long stop, Options op
         return new RangeQuery(RankedRange.ofMembers(request, options.lowAt(), options.highAt()), 0, -1, options);
     }
 
-    /// The members in the range, in the requested order.
+    /// Returns the members in the range, in the requested order.
+    ///
+    /// @param ordered all members of the set, in ascending order
     List<Ranked> of(List<Ranked> ordered) {
         List<Ranked> directed = options.isReversed ? ordered.reversed() : ordered;
         return range == null ? between(directed) : limited(directed, range);
@@ -88,7 +91,7 @@ record RangeQuery(@Nullable RankedRange range, long start, long stop, Options op
         return found;
     }
 
-    /// The options after the bounds. In a reversed range the upper bound comes first.
+    /// The options that follow the two bounds. In a reversed range of scores or members, the upper bound comes first.
     static final class Options {
 
         private boolean byScore;
@@ -107,6 +110,7 @@ record RangeQuery(@Nullable RankedRange range, long start, long stop, Options op
             }
         }
 
+        /// Parses the option at argument `at`, and returns the number of arguments that it takes up.
         private int read(Request request, int at, List<String> words) {
             String word = words.stream()
                     .filter(known -> request.is(at, known))

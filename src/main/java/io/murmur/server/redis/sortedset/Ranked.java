@@ -11,10 +11,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-/// A member of a sorted set. Sorted by score, then by bytes.
+/// A member of a leaderless sorted set with its score. Members are ordered by score, and by their bytes if the scores
+/// are equal.
 record Ranked(Value member, double score) implements Comparable<Ranked> {
 
-    /// All members, sorted.
+    /// Returns all members of a set in ascending order.
     static List<Ranked> all(ShownElements shown) {
         List<Ranked> all = new ArrayList<>();
         for (Map.Entry<Value, Sibling> entry : shown.all().entrySet()) {
@@ -24,7 +25,7 @@ record Ranked(Value member, double score) implements Comparable<Ranked> {
         return all;
     }
 
-    /// A reply with the members, and optionally their scores.
+    /// Returns a reply that lists the members, with their scores if `withScores` is true.
     static Reply reply(List<Ranked> members, boolean withScores, RespVersion protocol) {
         List<Reply> replies = new ArrayList<>();
         for (Ranked each : members) {

@@ -6,18 +6,18 @@ import io.murmur.resp.Reals;
 import io.murmur.resp.Request;
 import java.util.Arrays;
 
-/// A range of members by score or by name.
+/// A range of the members of a leaderless sorted set, by score or in lexicographic order.
 sealed interface RankedRange {
 
-    /// Whether `ranked` is in the range.
+    /// Returns whether a member is in the range.
     boolean includes(Ranked ranked);
 
-    /// Parses bounds of scores: `1.5` (inclusive), `(1.5` (exclusive), `-inf`, `+inf`.
+    /// Parses the bounds of a score range: `1.5` (inclusive), `(1.5` (exclusive), `-inf` or `+inf`.
     static RankedRange ofScores(Request request, int lowAt, int highAt) {
         return new OfScores(Bound.parse(request.at(lowAt)), Bound.parse(request.at(highAt)));
     }
 
-    /// Parses bounds of members: `[a` (inclusive), `(a` (exclusive), `-`, `+`.
+    /// Parses the bounds of a lexicographic range: `[a` (inclusive), `(a` (exclusive), `-` or `+`.
     static RankedRange ofMembers(Request request, int lowAt, int highAt) {
         return new OfMembers(Edge.parse(request.at(lowAt)), Edge.parse(request.at(highAt)));
     }
@@ -33,9 +33,9 @@ sealed interface RankedRange {
         }
     }
 
-    /// A bound of a range of scores.
+    /// One bound of a score range.
     ///
-    /// @param isOpen whether it is exclusive
+    /// @param isOpen whether the bound is exclusive
     record Bound(double score, boolean isOpen) {
 
         static Bound parse(byte[] text) {
@@ -45,7 +45,7 @@ sealed interface RankedRange {
         }
     }
 
-    /// A range of members by their bytes. Useful only if all scores are equal.
+    /// A lexicographic range of members. It is useful only if all scores are equal.
     record OfMembers(Edge low, Edge high) implements RankedRange {
 
         @Override
@@ -56,10 +56,11 @@ sealed interface RankedRange {
         }
     }
 
-    /// A bound of a range of members.
+    /// One bound of a lexicographic range.
     ///
-    /// @param side negative: before all members; positive: after all members; 0: at `member`
-    /// @param isOpen whether it is exclusive
+    /// @param side negative if the bound is before all members, positive if it is after all members, and 0 if it is
+    ///     at `member`
+    /// @param isOpen whether the bound is exclusive
     record Edge(int side, Value member, boolean isOpen) {
 
         static Edge parse(byte[] text) {

@@ -9,8 +9,8 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import org.jspecify.annotations.Nullable;
 
-/// Encodes scores. A score is stored as the 8 bytes of an IEEE 754 double, big-endian. NaN is not allowed,
-/// and there is only one zero, so that equal scores have equal bytes.
+/// Encodes and decodes the scores of leaderless sorted sets. A score is stored as the 8 bytes of an IEEE 754 double,
+/// in big-endian order. Scores are never NaN or negative zero, so equal scores have equal bytes.
 final class Score {
 
     private Score() {}
@@ -21,18 +21,18 @@ final class Score {
         return Value.ofOwned(out.toByteArray());
     }
 
-    /// The score of a member.
+    /// Returns the score of a member.
     ///
-    /// @throws MalformedBytes when the member has no score
+    /// @throws MalformedBytes if the stored value is not a score
     static double of(Sibling member) {
         Value value = member.value();
         if (value == null || value.length() != Double.BYTES) {
-            throw new MalformedBytes("a member of the sorted set holds something that is no score");
+            throw new MalformedBytes("a member of the sorted set has an invalid stored score");
         }
         return Double.longBitsToDouble(new BytesReader(value.bytes()).i64());
     }
 
-    /// The score of a member as a reply; null if it does not exist.
+    /// Returns the score of a member as a reply, or the null reply if the member does not exist.
     static Reply reply(@Nullable Sibling member) {
         return member == null ? Replies.NULL : new Reply.Real(of(member));
     }

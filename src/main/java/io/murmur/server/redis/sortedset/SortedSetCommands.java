@@ -17,35 +17,35 @@ import io.murmur.server.redis.data.DataSupplies;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Commands on one sorted set, except those in [RangeCommands].
+/// Implements the sorted set commands for leaderless (`active` and `passive`) keys, together with [RangeCommands].
+/// The class with the same name in the `engine` package implements them for `raft` and `paxos` keys.
 public final class SortedSetCommands {
 
     private static final List<String> REFUSED_OPTIONS = List.of("NX", "XX", "GT", "LT", "CH", "INCR");
     private static final Reply REFUSAL = new Reply.Failure(
             "NOTSUPPORTED",
-            "ZADD with NX, XX, GT, LT, CH or INCR is not served, not yet: they compare with a score that replicas may"
-                    + " see differently, and nobody decides alone. Of concurrent scores the last writer's is shown."
-                    + " Nothing was written.");
+            "ZADD with NX, XX, GT, LT, CH or INCR needs a key of a namespace with protocol = raft or paxos, because"
+            + " other replicas may see a different score. Here the last of concurrent writes wins."
+            + " Nothing was written.");
 
-    /// Up to this number a double represents every integer exactly.
+    /// The limit up to which a double represents every integer exactly.
     private static final double WHOLE_MAX = 0x1p53;
 
     private static final Reply FRACTION = new Reply.Failure(
             "NOTSUPPORTED",
-            "ZINCRBY adds whole numbers only, up to 9007199254740992: sums of fractions depend on the order in which"
-                    + " replicas hear of them. Count in the smallest unit, or set the score with ZADD. Nothing was"
-                    + " written.");
+            "ZINCRBY adds whole numbers only, up to 9007199254740992, because a sum of fractions depends on the"
+            + " order in which a replica receives them. Count in the smallest unit, or set the score with ZADD."
+            + " Nothing was written.");
 
     private final DataSupplies supplies;
     private final ElementAccess sorted;
 
-    /// Commands for one start of the server.
     public SortedSetCommands(DataSupplies supplies) {
         this.supplies = supplies;
         this.sorted = new ElementAccess(supplies, KeyType.SORTED_SET);
     }
 
-    /// Registers them.
+    /// Registers the handlers of all sorted set commands in `registry`.
     public void writeInto(CommandRegistry registry) {
         registry.serve("ZADD", this::add)
                 .serve("ZINCRBY", this::increment)
@@ -86,7 +86,8 @@ public final class SortedSetCommands {
         sorted.put(call, entries, Reply::number);
     }
 
-    /// Only integers can be added. Sums of other doubles depend on their order, which differs between replicas.
+    /// Implements `ZINCRBY`, which accepts only integer increments. A sum of other doubles depends on the order of
+    /// the additions, and that order differs between replicas.
     private void increment(Call call) {
         double amount = Reals.parse(call.request().at(2), "value is not a valid float");
         if (amount != Math.rint(amount) || Math.abs(amount) > WHOLE_MAX) {
@@ -110,7 +111,7 @@ public final class SortedSetCommands {
         sorted.read(call, shown -> Reply.number(shown.all().size()));
     }
 
-    /// `ZSCAN` returns scores as strings, as in Redis.
+    /// Implements `ZSCAN`, which returns scores as strings, as in Redis.
     private void scan(Call call) {
         ElementScan scan = ElementScan.parse(call.request());
         sorted.read(

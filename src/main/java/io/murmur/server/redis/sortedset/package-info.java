@@ -1,8 +1,11 @@
-/// Commands that read and change sorted sets: members in the order of their scores, put in order when they are read.
+/// Implements the sorted set commands for leaderless (`active` and `passive`) keys. The `engine` package implements
+/// the same commands for `raft` and `paxos` keys.
 ///
-/// Each member is an event of its own, which holds the score. Entry:
-/// [io.murmur.server.redis.sortedset.SortedSetCommands]. What is not here: what commands of all types of collections
-/// share (`server.redis.collection`).
+/// Each member is stored as a separate event that holds its score. Members are not stored in score order, so a range
+/// command sorts them after reading the key.
+///
+/// Start reading at [io.murmur.server.redis.sortedset.SortedSetCommands]. The helpers that all collection types share
+/// are in `server.redis.collection`.
 @NullMarked
 package io.murmur.server.redis.sortedset;
 

@@ -6,9 +6,9 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/// Calls, failures and durations of each command. Thread-safe.
+/// Records the calls, failures and durations of each command, for `INFO`. Thread-safe.
 ///
-/// Names come from the command table and never from clients, which bounds the memory.
+/// Command names come from the command table and never from clients, so the memory use is bounded.
 public final class CommandStatistics {
 
     private static final double NANOS_PER_MICRO = 1e3;
@@ -21,7 +21,7 @@ public final class CommandStatistics {
 
     private final Map<String, Counters> byName = new ConcurrentHashMap<>();
 
-    /// A command was executed.
+    /// Records that a command was executed.
     ///
     /// @param hasFailed whether its reply is an error
     public void executed(String name, long nanos, boolean hasFailed) {
@@ -32,7 +32,8 @@ public final class CommandStatistics {
         }
     }
 
-    /// A command was refused before it ran, for example because of its arity or the permissions of the user.
+    /// Records that a command was rejected before it ran, for example because of its number of arguments or the
+    /// user's permissions.
     public void rejected(String name) {
         of(name).rejected.increment();
     }
@@ -42,7 +43,7 @@ public final class CommandStatistics {
         return known != null ? known : byName.computeIfAbsent(name, _ -> new Counters());
     }
 
-    /// The lines of `INFO commandstats`.
+    /// Returns the lines of `INFO commandstats`.
     public String callLines() {
         StringBuilder lines = new StringBuilder();
         new TreeMap<>(byName).forEach((name, counters) -> {
@@ -61,7 +62,7 @@ public final class CommandStatistics {
         return lines.toString();
     }
 
-    /// The lines of `INFO latencystats`.
+    /// Returns the lines of `INFO latencystats`.
     public String latencyLines() {
         StringBuilder lines = new StringBuilder();
         new TreeMap<>(byName).forEach((name, counters) -> {

@@ -3,14 +3,15 @@ package io.murmur.server.redis.statistics;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 
-/// A histogram of durations with a fixed size. Thread-safe; recording allocates nothing.
+/// A fixed-size histogram of durations. It is thread-safe, and recording a duration allocates no memory.
 ///
-/// Each power of two is divided into 16 buckets, so a percentile is at most a sixteenth too high.
+/// Each power of two is divided into 16 buckets, so a reported percentile is at most 1/16 too high.
 final class Durations {
 
     private static final int SUB_BITS = 4;
     private static final int SUB_BUCKETS = 1 << SUB_BITS;
-    /// About 18 minutes. Longer durations fall into the last bucket.
+    /// The longest duration that is recorded accurately, about 18 minutes. Longer durations fall into the last
+    /// bucket.
     private static final long NANOS_MAX = (1L << 40) - 1;
 
     private final AtomicLongArray buckets = new AtomicLongArray(bucketOf(NANOS_MAX) + 1);
@@ -43,7 +44,8 @@ final class Durations {
         return nanos.sum();
     }
 
-    /// The duration that a `share` (0 to 1) of the recorded ones do not exceed; 0 if there are none.
+    /// Returns the percentile for a `share` between 0 and 1: the duration that this share of the recorded durations
+    /// does not exceed. Returns 0 if nothing was recorded.
     long percentileNanos(double share) {
         long left = (long) Math.ceil(share * count());
         int bucket = 0;

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 
 /// Counts error replies by their code, such as `WRONGTYPE`. Thread-safe.
 ///
-/// Scripts can return any code. So the number of codes is limited, and codes that would break a line of `INFO` are
-/// not kept. Such errors count as `OTHER`.
+/// A script can return any error code. This class therefore limits the number of distinct codes, and ignores codes
+/// that would break the format of `INFO`. Errors with such codes are counted as `OTHER`.
 public final class ErrorStatistics {
 
     private static final int CODES_MAX = 128;
@@ -27,7 +27,7 @@ public final class ErrorStatistics {
         counter.increment();
     }
 
-    /// The lines of `INFO errorstats`.
+    /// Returns the lines of `INFO errorstats`.
     public String lines() {
         StringBuilder lines = new StringBuilder();
         new TreeMap<>(byCode).forEach((code, count) -> lines.append("errorstat_" + code + ":count=" + count + "\r\n"));

@@ -6,10 +6,10 @@ import io.murmur.resp.NameTable;
 import io.murmur.resp.Request;
 import java.util.List;
 
-/// The commands whose key lookups count as hits and misses. Immutable.
+/// The set of commands whose key lookups count as hits or misses in `INFO stats`. Immutable.
 public final class LookupCommands {
 
-    /// Writes that are sent for the value that they return.
+    /// The write commands that count too, because clients send them to read a value.
     private static final List<String> READING_WRITES = List.of("GETDEL", "GETEX", "GETSET", "HGETDEL", "HGETEX");
 
     private final NameTable<Boolean> names;
@@ -23,7 +23,8 @@ public final class LookupCommands {
                 .forEach(name -> names.put(name, true));
     }
 
-    /// A script does not count, but the commands that it calls do. Redis does not count `MEMORY USAGE` either.
+    /// Returns whether the lookups of a command are counted. A script is not counted, but the commands that it calls
+    /// are. `MEMORY USAGE` is not counted, as in Redis.
     private static boolean counts(CommandFacts facts) {
         return READING_WRITES.contains(facts.name())
                 || (facts.flags().contains("readonly")
@@ -32,7 +33,7 @@ public final class LookupCommands {
                         && !facts.name().equals("MEMORY USAGE"));
     }
 
-    /// Whether `request` is one of them.
+    /// Returns whether the command of `request` is in this set.
     public boolean includes(Request request) {
         return names.get(request.at(0)) != null;
     }

@@ -11,11 +11,12 @@ import java.util.function.LongSupplier;
 /// Counts hits and misses in `active` and `passive` namespaces, on the node that the client is connected to.
 /// Thread-safe.
 ///
-/// @param wallMillis the time that decides whether a key has expired
+/// @param wallMillis provides the time that decides whether a key has expired
 public record LookupCounter(
         LookupCommands commands, NamespaceSource namespaces, LongSupplier wallMillis, KeyStatistics keys) {
 
-    /// The command `request` has read `object` from the replicas of `key`.
+    /// Counts a hit or a miss after `request` has read `object` from the replicas of `key`. Does nothing if the
+    /// command is not one of the [LookupCommands].
     public void read(Request request, Key key, StoredObject object) {
         if (commands.includes(request)) {
             (exists(key, object) ? keys.hits() : keys.misses()).increment();
@@ -28,7 +29,7 @@ public record LookupCounter(
             return false;
         }
         Sibling first = siblings.getFirst();
-        // The usual case needs neither the namespace nor the clock.
+        // Fast path: a single value without an expiry time needs neither the namespace nor the clock.
         if (siblings.size() == 1 && first.expiry() == null && first.part() == null) {
             return first.value() != null;
         }

@@ -2,8 +2,8 @@ package io.murmur.server.redis.statistics;
 
 import java.util.function.LongSupplier;
 
-/// The figures of `INFO` that other parts of the node count.
+/// The counters for `INFO` that are maintained outside the Redis server.
 ///
-/// @param peerBytesIn bytes received from other nodes
-/// @param peerBytesOut bytes sent to other nodes
+/// @param peerBytesIn the number of bytes received from other nodes
+/// @param peerBytesOut the number of bytes sent to other nodes
 public record NodeStatistics(KeyStatistics keys, LongSupplier peerBytesIn, LongSupplier peerBytesOut) {}

@@ -2,7 +2,7 @@ package io.murmur.server.redis.statistics;
 
 import java.util.function.LongSupplier;
 
-/// How fast a counter grew between its last two samples. Thread-safe.
+/// Measures how fast a counter grew between its last two samples. Thread-safe.
 public final class Rate {
 
     private static final double NANOS_PER_SECOND = 1e9;
@@ -17,9 +17,9 @@ public final class Rate {
         this.counter = counter;
     }
 
-    /// Reads the counter.
+    /// Takes a sample of the counter and updates the rate.
     ///
-    /// @param nowNanos monotonic time
+    /// @param nowNanos the current monotonic time
     public synchronized void sample(long nowNanos) {
         long value = counter.getAsLong();
         if (hasSample && nowNanos != lastNanos) {
@@ -30,7 +30,7 @@ public final class Rate {
         lastValue = value;
     }
 
-    /// 0 before the second sample.
+    /// Returns the growth per second, or 0 before the second sample.
     public double perSecond() {
         return perSecond;
     }

@@ -12,17 +12,18 @@ import java.util.Arrays;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/// Samples finished commands for the dashboard. Thread-safe.
+/// Samples finished commands, so that the dashboard can show load, latencies and hot keys. Thread-safe.
 ///
-/// Sampling runs only while somebody reads the results. The share of commands that it takes falls as their rate rises,
-/// so its time and memory do not grow with the load.
+/// Sampling runs only while [#read] is being called regularly. The sampled fraction shrinks as the rate of commands
+/// grows, so the CPU time and memory for sampling do not grow with the load.
 public final class CommandSampler {
 
     private static final long PERIOD_NANOS_MIN = 1_500_000_000L;
-    /// Sampling stops this long after the last reading.
+    /// The time after the last call of [#read] at which sampling stops.
     private static final long WATCH_NANOS = 10_000_000_000L;
 
-    /// A period should have about this many samples. The share is halved each time that it gets twice as many.
+    /// The target number of samples per period. Whenever a period has collected twice this number of further samples,
+    /// the sampled fraction is halved.
     private static final int SAMPLES = 1_000;
 
     private static final int INTERVAL_MAX = 1 << 20;
@@ -33,12 +34,12 @@ public final class CommandSampler {
     private final SlowLog slowLog;
 
     private volatile long watchedUntilNanos;
-    /// One in so many commands is sampled.
+    /// The sampling interval: on average, one in `interval` commands is sampled.
     private volatile int interval = 1;
 
     private SamplePeriod current = new SamplePeriod();
     private long currentSinceNanos;
-    /// Nobody changes it any more.
+    /// The last complete period. No samples are added to it.
     private Finished finished = new Finished(new SamplePeriod(), 0);
 
     private record Finished(SamplePeriod period, double seconds) {}
@@ -51,7 +52,7 @@ public final class CommandSampler {
 
     /// Decides whether to sample a command that has just finished.
     ///
-    /// @return how many commands it stands for; 0 if it is not sampled
+    /// @return the number of commands that the sample represents, or 0 if the command is not sampled
     public int draw(long nowNanos) {
         if (nowNanos - watchedUntilNanos >= 0) {
             return 0;
@@ -60,9 +61,9 @@ public final class CommandSampler {
         return ThreadLocalRandom.current().nextInt(weight) == 0 ? weight : 0;
     }
 
-    /// Records a command.
+    /// Records a sampled command.
     ///
-    /// @param weight what [#draw] has returned
+    /// @param weight the value that [#draw] returned
     public void add(
             CommandFacts facts,
             Request request,
@@ -87,7 +88,7 @@ public final class CommandSampler {
         try {
             at = at > 0 ? at : facts.keys().in(request).stream().findFirst().orElse(0);
         } catch (MalformedBytes _) {
-            // The client has got an error for it.
+            // The keys cannot be parsed. The client has already received an error for this.
             return null;
         }
         if (at == 0 || at >= request.size()) {
@@ -97,7 +98,7 @@ public final class CommandSampler {
         return Key.in(database, Arrays.copyOf(name, Math.min(name.length, SamplePeriod.HOT_KEY_BYTES_MAX + 1)));
     }
 
-    /// The last complete period. Also starts sampling, or keeps it running.
+    /// Returns the activity of the last complete period. Also starts sampling, or keeps it running.
     public Activity read(long nowNanos) {
         Finished last = advance(nowNanos);
         Namespaces known = namespaces.current();
@@ -110,6 +111,8 @@ public final class CommandSampler {
                         .toList());
     }
 
+    /// Starts a new period if sampling had stopped or the current period is long enough. Returns the last complete
+    /// period.
     private synchronized Finished advance(long nowNanos) {
         boolean hasStopped = nowNanos - watchedUntilNanos >= 0;
         watchedUntilNanos = nowNanos + WATCH_NANOS;

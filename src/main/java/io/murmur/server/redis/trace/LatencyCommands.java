@@ -8,7 +8,8 @@ import io.murmur.server.redis.command.CommandRegistry;
 import java.util.ArrayList;
 import java.util.List;
 
-/// `LATENCY`: the slow log in the format that tools for Redis draw. There is only one event, `command`.
+/// Implements `LATENCY`, which presents the [SlowLog] in the format that Redis monitoring tools expect. The only
+/// latency event is `command`.
 final class LatencyCommands {
 
     private static final String EVENT = "command";
@@ -22,7 +23,7 @@ final class LatencyCommands {
         this.slowLog = slowLog;
     }
 
-    /// Registers them.
+    /// Registers the handlers of these commands in `registry`.
     void writeInto(CommandRegistry registry) {
         registry.serve("LATENCY LATEST", this::latest)
                 .serve("LATENCY HISTORY", this::history)

@@ -13,8 +13,10 @@ import io.murmur.server.redis.command.Call;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Converts latency breakdowns to replies. All times are in microseconds. Each span is rounded, and sums are computed
-/// from the rounded values, so that they add up for the reader. Thread-safe.
+/// Converts latency breakdowns to replies and log lines. Thread-safe.
+///
+/// All times are in microseconds. Each span is rounded first, and totals are computed from the rounded values, so
+/// that the displayed numbers add up.
 final class LatencyReplies {
 
     private static final long NANOS_PER_MICRO = 1_000;
@@ -25,7 +27,7 @@ final class LatencyReplies {
         this.cluster = cluster;
     }
 
-    /// The total time.
+    /// Returns the total time in microseconds.
     static long totalOf(LatencyBreakdown latency) {
         long total = 0;
         for (TimeKind part : TimeKind.values()) {
@@ -46,14 +48,15 @@ final class LatencyReplies {
         return Math.round((double) nanos / NANOS_PER_MICRO);
     }
 
-    /// A map: total, sums by kind of time, longest span, all spans, remote calls.
+    /// Returns a map with the total time, the sum for each kind of time, the longest span, all spans and the remote
+    /// calls.
     Reply of(LatencyBreakdown latency) {
         List<Reply> elements = new ArrayList<>();
         describe(latency, elements);
         return new Reply.Pairs(elements);
     }
 
-    /// The same for one operation, with its key first if it has one.
+    /// Returns the same map for one operation. If the operation has a key, the key is the first entry.
     Reply of(Call.OperationDelays delays) {
         List<Reply> elements = new ArrayList<>();
         if (delays.operation() instanceof ClientOperation.OfKey ofKey) {
@@ -117,7 +120,7 @@ final class LatencyReplies {
         return node.toString();
     }
 
-    /// One line for people: sums by kind of time, then the spans.
+    /// Returns one human-readable line with the sum for each kind of time, followed by the spans.
     String lineOf(LatencyBreakdown latency) {
         StringBuilder line = new StringBuilder();
         for (TimeKind part : TimeKind.values()) {

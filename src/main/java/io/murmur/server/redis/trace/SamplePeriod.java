@@ -11,22 +11,23 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The commands that were sampled in one period. Not thread-safe.
+/// The commands that [CommandSampler] sampled in one period. Not thread-safe.
 final class SamplePeriod {
 
-    /// Of a longer key only the beginning is kept, which names its namespace.
+    /// The maximum length of a key that can be reported as hot. A longer key is truncated, and its prefix is used
+    /// only to find its namespace.
     static final int HOT_KEY_BYTES_MAX = 512;
 
     private static final int HOT_KEYS_MAX = 10;
-    /// With fewer samples a key may have been drawn by chance.
+    /// The minimum number of samples for a hot key. A key with fewer samples may have been sampled by chance.
     private static final int HOT_SAMPLES_MIN = 4;
 
     private static final double P99 = 0.99;
 
-    /// One command.
+    /// One sampled command.
     ///
-    /// @param key its first key; null if it has none
-    /// @param weight how many commands it stands for
+    /// @param key the first key of the command; null if it has no key
+    /// @param weight the number of commands that this sample represents
     record Sample(@Nullable Key key, boolean writes, boolean hasFailed, Activity.Delay delay, int weight) {}
 
     private record Row(@Nullable String namespace, boolean writes) {}
@@ -41,7 +42,7 @@ final class SamplePeriod {
         return samples.size();
     }
 
-    /// About how many commands there were.
+    /// Returns the estimated number of commands in this period, including those that were not sampled.
     long commands() {
         return weightOf(samples, _ -> true);
     }
@@ -50,6 +51,7 @@ final class SamplePeriod {
         return some.stream().filter(counts).mapToLong(Sample::weight).sum();
     }
 
+    /// Returns the rate and latency of the reads and of the writes in each namespace.
     List<Activity.Load> loads(Namespaces namespaces, double seconds) {
         Map<Row, List<Sample>> rows = new LinkedHashMap<>();
         for (Sample sample : samples) {
@@ -77,6 +79,7 @@ final class SamplePeriod {
                 row.namespace(), row.writes(), count / seconds, weightOf(some, Sample::hasFailed) / seconds, mean, p99);
     }
 
+    /// Returns the most frequently used keys, in descending order.
     List<Activity.HotKey> hotKeys(Namespaces namespaces, double seconds) {
         Map<Key, List<Sample>> byKey = new LinkedHashMap<>();
         for (Sample sample : samples) {

@@ -12,26 +12,27 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The most recent slow commands with their latency breakdowns. The number of entries is limited. Thread-safe.
+/// Keeps a limited number of the most recent slow commands, with their latency breakdowns. Thread-safe.
 ///
-/// Slow commands are also written to the node's log, but not all of them: when everything is slow, logging must not
-/// make it slower.
+/// At most one slow command per second is also written to the node's log. When every command is slow, logging all of
+/// them would make the node even slower.
 public final class SlowLog {
 
     /// A slow command.
     ///
-    /// @param id counts from the start of the node
-    /// @param wallMillis when it was answered
-    /// @param words name and arguments; long ones are truncated, and only the first of many are kept
-    /// @param client address of the client
-    /// @param clientName as set by the client; may be empty
+    /// @param id a sequence number that restarts when the node starts
+    /// @param wallMillis the wall-clock time of the reply
+    /// @param words the command name and its arguments. Long arguments are truncated, and so is a long list of
+    ///     arguments.
+    /// @param client the address of the client
+    /// @param clientName the name that the client has set; may be empty
     record Entry(
             long id, long wallMillis, List<String> words, String client, String clientName, LatencyBreakdown latency) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(SlowLog.class);
 
     private static final int ENTRIES_MAX = 128;
-    /// The limit of Redis.
+    /// The maximum number of words in an entry, as in Redis.
     private static final int WORDS_MAX = 32;
     private static final int WORD_BYTES_MAX = 128;
     private static final long LINE_MILLIS = 1_000;
@@ -44,8 +45,8 @@ public final class SlowLog {
     private long lineMillis = Long.MIN_VALUE;
     private long withoutLine;
 
-    /// @param thresholdNanos commands that take this long or longer are slow
-    /// @param cluster knows the names of nodes
+    /// @param thresholdNanos the duration from which a command counts as slow
+    /// @param cluster provides the names of the nodes
     public SlowLog(long thresholdNanos, InstantSource clock, ShownClusterCache cluster) {
         this.thresholdNanos = thresholdNanos;
         this.clock = clock;
@@ -56,9 +57,7 @@ public final class SlowLog {
         return nanos >= thresholdNanos;
     }
 
-    /// Adds a command.
-    ///
-    /// @param latency its latency breakdown
+    /// Adds a slow command, and logs it unless another one was logged within the last second.
     public synchronized void keep(Request request, Session session, LatencyBreakdown latency) {
         long now = clock.millis();
         lastId++;
@@ -98,7 +97,7 @@ public final class SlowLog {
         return more <= 0 ? request.text(index) : request.text(index, WORD_BYTES_MAX) + "... (" + more + " more bytes)";
     }
 
-    /// The newest entries, at most `count`.
+    /// Returns at most `count` entries, newest first.
     synchronized List<Entry> newest(int count) {
         return entries.stream().limit(count).toList();
     }

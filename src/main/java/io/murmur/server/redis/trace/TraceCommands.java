@@ -11,7 +11,8 @@ import io.murmur.server.redis.command.InnerCall;
 import java.util.ArrayList;
 import java.util.List;
 
-/// `KV.DELAYS`, which carries out another command and shows its latency breakdown, `SLOWLOG` and `LATENCY`.
+/// Implements the commands that report latencies. `KV.DELAYS` executes another command and returns its reply with a
+/// latency breakdown. `SLOWLOG` and `LATENCY` read the [SlowLog].
 public final class TraceCommands {
 
     private static final String NAME = "KV.DELAYS";
@@ -23,13 +24,13 @@ public final class TraceCommands {
     private final LatencyReplies accounts;
     private final SlowLog slowLog;
 
-    /// @param cluster knows the names of nodes
+    /// @param cluster provides the names of the nodes
     public TraceCommands(ShownClusterCache cluster, SlowLog slowLog) {
         this.accounts = new LatencyReplies(cluster);
         this.slowLog = slowLog;
     }
 
-    /// Registers them.
+    /// Registers the handlers of these commands in `registry`.
     public void writeInto(CommandRegistry registry) {
         new LatencyCommands(slowLog).writeInto(registry);
         registry.serve(NAME, call -> delays(call, registry))
@@ -49,8 +50,8 @@ public final class TraceCommands {
         }
         CommandRegistry.Entry entry = registry.entryOf(inner, call.session());
         if (entry.waitsForEarlier()) {
-            call.answer(Reply.error("KV.DELAYS cannot carry out a " + inner.text(0)
-                    + ": it does one thing after the other, alone; GET, SET and their like can be measured"));
+            call.answer(Reply.error("KV.DELAYS cannot measure " + inner.text(0)
+            + ", which runs alone and in several steps; it can measure commands such as GET and SET"));
             return;
         }
         call.wantDelays();
@@ -85,7 +86,7 @@ public final class TraceCommands {
         call.answer(new Reply.Listing(entries));
     }
 
-    /// The elements of Redis, and the latency breakdown as an additional one.
+    /// Converts an entry to a reply with the six elements that Redis returns, followed by the latency breakdown.
     private Reply shown(SlowLog.Entry entry) {
         return Reply.listing(
                 Reply.number(entry.id()),

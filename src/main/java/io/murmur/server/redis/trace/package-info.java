@@ -1,7 +1,8 @@
-/// Commands that show latencies: `KV.DELAYS`, `SLOWLOG` and `LATENCY`. Also samples commands for the dashboard.
+/// Implements the commands that report latencies: `KV.DELAYS`, `SLOWLOG` and `LATENCY`. This package also samples
+/// commands for the dashboard.
 ///
-/// Coordinators and connections measure them (`machine.trace`, `server.redis.connection`); this package stores and
-/// formats them.
+/// Coordinators and connections measure the latencies (see `machine.trace` and `server.redis.connection`). This
+/// package only stores and formats them.
 @NullMarked
 package io.murmur.server.redis.trace;
 

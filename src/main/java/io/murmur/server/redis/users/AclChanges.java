@@ -15,8 +15,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.StringJoiner;
 
-/// `ACL SETUSER` and `ACL DELUSER`. They hash passwords and wait for the disk, so they work on the thread of
-/// [Users].
+/// Implements `ACL SETUSER` and `ACL DELUSER`. These commands hash passwords and wait for the disk, so they run on
+/// the thread of [Users] instead of the event loop.
 final class AclChanges {
 
     private final Users users;
@@ -25,11 +25,12 @@ final class AclChanges {
         this.users = users;
     }
 
-    /// Changes users, and throws if that cannot be kept.
+    /// A change to the users. It throws an [IOException] if the change cannot be persisted.
     private interface Change {
         Reply make() throws IOException;
     }
 
+    /// Runs a change on the thread of [Users], records it in the audit log, and replies with its result.
     private void carryOut(Call call, String what, Change change) {
         String user = call.session().user().name();
         String client = call.session().remote();
@@ -58,18 +59,20 @@ final class AclChanges {
         });
     }
 
-    /// Rules are text. Two passwords that are no text could look the same once they are read as such.
+    /// Returns the arguments from `from` on as strings. Rejects invalid UTF-8, because two different binary passwords
+    /// could decode to the same string.
     private static List<String> wordsFrom(Request request, int from) {
         List<String> words = new ArrayList<>();
         for (int i = from; i < request.size(); i++) {
             if (!Arrays.equals(request.text(i).getBytes(StandardCharsets.UTF_8), request.at(i))) {
-                throw new MalformedBytes("Names, rules and passwords of users are text in UTF-8");
+                throw new MalformedBytes("User names, rules and passwords must be valid UTF-8");
             }
             words.add(request.text(i));
         }
         return words;
     }
 
+    /// Joins the rules for the audit log, and masks passwords and password hashes.
     private static String withoutPasswords(List<String> words) {
         StringJoiner shown = new StringJoiner(" ", " ", "");
         for (String word : words) {

@@ -19,7 +19,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The `ACL` commands that change nothing.
+/// Implements the subcommands of `ACL` that do not change users.
 final class AclQueries {
 
     private static final int WRAPPERS_MAX = 3;
@@ -67,7 +67,8 @@ final class AclQueries {
         }
     }
 
-    /// Checks a command, and the commands that it wraps.
+    /// Checks whether a user may run a command, including any commands that it wraps. Returns the reason for the
+    /// denial, or null if the command is allowed.
     private @Nullable Refusal refusalOf(User user, Request outermost) {
         Request request = outermost;
         boolean isFenced = false;

@@ -13,7 +13,7 @@ import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.session.Session;
 import org.jspecify.annotations.Nullable;
 
-/// `AUTH`, `HELLO` and `RESET`, which decide who the user of a connection is.
+/// Implements `AUTH`, `HELLO` and `RESET`, which set the user of a connection.
 final class LoginCommands {
 
     private static final Reply NO_PASSWORD =
@@ -73,12 +73,15 @@ final class LoginCommands {
         });
     }
 
-    /// What `HELLO` asks for.
+    /// The parsed arguments of `HELLO`.
     ///
-    /// @param userAt where the name of a user stands in the request, with the password behind it; 0 without
+    /// @param name the client name for the connection
+    /// @param userAt the index of the user name in the request, which the password follows; 0 if the request has no
+    ///     `AUTH` option
     private record Wish(RespVersion protocol, String name, int userAt) {}
 
-    /// `HELLO [version [AUTH user password] [SETNAME name]]`. Changes nothing if a part of it is invalid.
+    /// Implements `HELLO [version [AUTH user password] [SETNAME name]]`. If any argument is invalid, the connection
+    /// stays unchanged.
     void hello(Call call) {
         Request request = call.request();
         Session session = call.session();

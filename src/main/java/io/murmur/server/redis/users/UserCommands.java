@@ -6,7 +6,7 @@ import io.murmur.server.redis.admin.ServerFacts;
 import io.murmur.server.redis.command.AccessLog;
 import io.murmur.server.redis.command.CommandRegistry;
 
-/// Registers the commands about users.
+/// Registers the commands for logging in and for managing users.
 public final class UserCommands {
 
     private final ServerFacts server;
@@ -21,7 +21,8 @@ public final class UserCommands {
         this.table = table;
     }
 
-    /// Registers them. What a client sends behind a password waits until that is checked.
+    /// Registers the handlers of these commands in `registry`. Commands that a client pipelines after a login wait
+    /// until the password has been checked.
     public void writeInto(CommandRegistry registry) {
         var login = new LoginCommands(server, users, log);
         registry.serveAfterEarlier("AUTH", login::auth)

@@ -1,6 +1,7 @@
-/// Logging in (`AUTH`, `HELLO`) and the `ACL` commands, which show and change users.
+/// Implements the commands for logging in (`AUTH`, `HELLO`), and the `ACL` commands that list and change users.
 ///
-/// Entry class: [UserCommands]. What users may do is checked by `io.murmur.server.redis.command`.
+/// Start reading at [UserCommands]. The package `io.murmur.server.redis.command` checks the permissions of a user for
+/// each command.
 @NullMarked
 package io.murmur.server.redis.users;
 

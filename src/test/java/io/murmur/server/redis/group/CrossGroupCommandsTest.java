@@ -139,7 +139,7 @@ final class CrossGroupCommandsTest {
         client.ask("MULTI");
         client.ask("GET", ONE);
         client.ask("FCALL", "f", "1", OTHER);
-        assertReplyHas("FCALL is not served", "EXEC");
+        assertReplyHas("FCALL is not supported", "EXEC");
     }
 
     /// The limit is a third of what this server allows a command in one group.

@@ -274,7 +274,7 @@ final class GroupRouterTest {
         String spread = transact("SET spread:a 1", "SET spread:b 1");
         assertTrue(spread.contains("-EXECABORT") && spread.contains("CROSSSLOT"), spread);
         String unknown = transact("SET raft:a 1", "FCALL f 1 raft:h");
-        assertTrue(unknown.contains("-EXECABORT") && unknown.contains("FCALL is not served"), unknown);
+        assertTrue(unknown.contains("-EXECABORT") && unknown.contains("FCALL is not supported"), unknown);
         assertEquals("0", client.ask("EXISTS", "raft:a"));
         assertEquals("0", client.ask("EXISTS", "plain"));
         assertEquals("[OK, QUEUED, QUEUED, [OK, 2]]", transact("SET spread:{x}:a 1", "INCR spread:{x}:a"));

@@ -176,7 +176,7 @@ class UserConnectionsTest {
     void refusesRulesThatAreNoText() throws IOException {
         String raw = "*4\r\n$3\r\nACL\r\n$7\r\nSETUSER\r\n$3\r\nbob\r\n$2\r\n>\u00ff\r\n";
         root.socket().getOutputStream().write(raw.getBytes(StandardCharsets.ISO_8859_1));
-        assertEquals("-ERR Names, rules and passwords of users are text in UTF-8", root.read());
+        assertEquals("-ERR User names, rules and passwords must be valid UTF-8", root.read());
     }
 
     @Test
