@@ -9,17 +9,20 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The messages that a shard has not handled yet. For the thread of the shard.
+/// The queue of messages that the shard has received but not yet handled. Used only on the shard's thread.
 ///
-/// They are taken in their order. When a batch has no time left for commands, those are set aside and everything else
-/// passes them: acknowledgements and replies must not wait behind a long pipeline. Commands that were set aside keep
-/// their order for each node and group, and these take turns.
+/// Messages are normally handled in the order of their arrival. When a batch has no time left for commands, the queue
+/// defers the commands and lets all other messages overtake them. This keeps acknowledgements and replies from
+/// waiting behind a long pipeline.
+///
+/// Deferred commands from the same node for the same group keep their order. The queue serves these sources
+/// round-robin.
 final class Arrivals {
 
-    /// A message for a group.
+    /// A message with its sender and the group that it is addressed to.
     ///
-    /// @param bytes about how much it may add to the log
-    /// @param nanos when it reached this node
+    /// @param bytes an estimate of the bytes that handling the message adds to the log
+    /// @param nanos the time at which the message reached this node
     record Addressed(NodeId from, GroupId group, Message message, long bytes, long nanos) {
 
         boolean isCommand() {
@@ -40,7 +43,9 @@ final class Arrivals {
         return arrived.isEmpty() && setAside.isEmpty();
     }
 
-    /// Takes the next message; null if there is none.
+    /// Removes and returns the next message, or returns null if no message can be handled now.
+    ///
+    /// @param takesCommands false if the batch has no time left for commands, which are then deferred
     @Nullable
     Addressed poll(boolean takesCommands) {
         for (Addressed one = arrived.poll(); one != null; one = arrived.poll()) {

@@ -14,7 +14,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Tells what a replica holds to those who compare it with others. Disks are read on another thread.
+/// Serves the requests of [Audits] at one replica: it replies with the digests of a page of rows, or with the
+/// contents of some keys. The disk is read on a background thread.
 final class AuditedReplica {
 
     private static final int PAGE_ROWS = 1_000;
@@ -74,7 +75,8 @@ final class AuditedReplica {
         });
     }
 
-    /// [DamageRepair] at other nodes must not count on a replica that may be set aside.
+    /// Returns the status that this replica reports. A node that knows of corrupt rows reports all its replicas as
+    /// unreadable. It may soon discard them, so [DamageRepair] on other nodes must not rely on them.
     private Standing standing() {
         return isDamaged.getAsBoolean()
                 ? unreadable(host.group().standing())

@@ -27,16 +27,17 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Asks the replicas of groups what they hold, for operators. All its methods run on the thread of the shard.
+/// Runs audits, which ask the replicas of groups what they store. `murmur verify` and [DamageRepair] use audits to
+/// compare replicas, and `murmur explain` uses them to show one key. Used only on the shard's thread.
 public final class Audits implements Ticking {
 
     private static final int ORDERS_MAX = 4;
-    /// How many groups an order looks at together.
+    /// The number of groups that one audit examines at the same time.
     private static final int AT_ONCE = 4;
-    /// Idle HTTP connections are closed after 30 s.
+    /// The time after which an audit reports, even if it is unfinished. Idle HTTP connections are closed after 30 s.
     private static final int MILLIS_MAX = 25_000;
 
-    /// How long a comparison goes on after an unfinished report, if nobody comes back with its ticket.
+    /// How long a comparison keeps running after a partial report, while it waits for another call with its ticket.
     private static final int UNCLAIMED_MILLIS = 15_000;
 
     private final Peers peers;
@@ -44,12 +45,15 @@ public final class Audits implements Ticking {
     private final Predicate<GroupId> hasLog;
     private final DialogueTable dialogues;
     private final List<Order<?>> orders = new ArrayList<>();
-    /// The comparisons among `orders` that have a ticket.
+    /// The running comparisons that a later call can resume, by their ticket.
     private final Map<Ticket, Order<ComparedReplicas>> tickets = new LinkedHashMap<>();
 
     private record Ticket(long number, List<GroupId> groups, boolean reads) {}
 
-    /// @param nanos tells the requests of this process from those of earlier ones
+    /// Creates the audits of one process.
+    ///
+    /// @param nanos a clock reading, which distinguishes the request ids of this process from those of earlier
+    ///     processes
     Audits(Peers peers, Batch batch, Predicate<GroupId> hasLog, long nanos) {
         this.hasLog = hasLog;
         this.peers = peers;
@@ -57,16 +61,18 @@ public final class Audits implements Ticking {
         this.dialogues = new DialogueTable(DialogueTable.askerOf(nanos, 0));
     }
 
-    /// Makes an inquiry.
+    /// Creates the inquiry for each group of an audit.
     ///
-    /// @param <R> what it reports
+    /// @param <R> the type of the report for one group
     @FunctionalInterface
     private interface Inquiries<R> {
-        /// @param earlier the reports of those that have ended
+        /// Returns a new inquiry for `group`.
+        ///
+        /// @param earlier the reports of the inquiries that have already finished
         Inquiry<R> at(GroupId group, List<R> earlier);
     }
 
-    /// Inquiries at several groups.
+    /// One audit. It runs an inquiry for each of its groups, a few groups at a time.
     private final class Order<R> {
 
         private final ArrayDeque<GroupId> waiting;
@@ -74,7 +80,7 @@ public final class Audits implements Ticking {
         private final SortedMap<GroupId, Inquiry<R>> running = new TreeMap<>();
         private final List<R> reports = new ArrayList<>();
         private long untilNanos;
-        /// Null after a report, until somebody asks for the next one.
+        /// The future for the next report. It is null from one report until the next report is requested.
         private @Nullable CompletableFuture<List<R>> done;
         private boolean hasTicket;
 
@@ -104,7 +110,9 @@ public final class Audits implements Ticking {
             running.forEach((group, inquiry) -> inquiry.tick(peers.now(), to(group)));
         }
 
-        /// @return whether there is nothing more to do
+        /// Starts inquiries for the waiting groups, and reports when all have finished or the deadline has passed.
+        ///
+        /// @return whether the audit is over and can be removed
         private boolean goOn() {
             collect();
             while (running.size() < AT_ONCE && !waiting.isEmpty()) {
@@ -126,13 +134,13 @@ public final class Audits implements Ticking {
             return running.isEmpty() || !hasTicket;
         }
 
-        /// Reports what is known so far, if somebody waits.
+        /// Completes the pending future, if there is one, with the results so far.
         private void report() {
             if (done != null) {
                 List<R> found = new ArrayList<>(reports);
                 running.values().forEach(inquiry -> found.add(inquiry.report()));
                 waiting.forEach(group -> found.add(inquiries.at(group, reports).report()));
-                // Who waits makes a long document of it.
+                // Completes on another thread, because the receiver turns the results into a long document.
                 done.completeAsync(() -> found);
                 done = null;
             }
@@ -144,17 +152,20 @@ public final class Audits implements Ticking {
         }
     }
 
-    /// Compares the replicas of groups.
+    /// Compares the replicas of each of the given groups.
     ///
-    /// @param reads whether to compare their rows, not only how far they are
-    /// @param ticket 0, or a random number: then a comparison that runs out of time goes on, and the same call
-    ///     again reports all that it has found since its beginning
+    /// @param reads true to compare the rows, false to compare only the positions in the log
+    /// @param ticket 0, or a random number that makes the comparison resumable. A comparison with a ticket keeps
+    ///     running after its time limit. Another call with the same arguments then reports everything found since the
+    ///     first call
     public void compare(
             List<GroupId> groups, boolean reads, long ticket, CompletableFuture<List<ComparedReplicas>> done) {
         compare(groups, reads, ticket, MILLIS_MAX, done);
     }
 
-    /// @param millis after which it reports, finished or not
+    /// Compares the replicas of each of the given groups, with a custom time limit.
+    ///
+    /// @param millis the time after which the comparison reports, even if it is unfinished
     void compare(
             List<GroupId> groups,
             boolean reads,
@@ -178,14 +189,14 @@ public final class Audits implements Ticking {
     private ReplicaComparison comparison(GroupId group, boolean reads, List<ComparedReplicas> earlier) {
         List<NodeId> replicas = replicasOf(group);
         Set<NodeId> away = awayOf(replicas);
-        // Nobody waits for them again and again.
+        // Skip the nodes that did not reply for an earlier group, so that the audit waits for each of them only once.
         earlier.forEach(report -> away.addAll(report.silent()));
         return new ReplicaComparison(group, hasLog.test(group), replicas, reads, away, dialogues.open());
     }
 
-    /// Asks what a key holds at each replica of its group.
+    /// Asks each replica of a group what it stores for `key`.
     ///
-    /// @param isLocal whether to ask only the replica of this node, which then answers without a leader
+    /// @param isLocal whether to ask only this node's replica, which then replies even if the group has no leader
     public void explain(GroupId group, Key key, boolean isLocal, CompletableFuture<List<ShownKey>> done) {
         List<NodeId> replicas = replicasOf(group);
         Set<NodeId> away = isLocal ? new TreeSet<>(replicas) : awayOf(replicas);
@@ -196,7 +207,8 @@ public final class Audits implements Ticking {
         begin(new Order<>(List.of(group), inquiry), MILLIS_MAX, done);
     }
 
-    /// A group may be dropped while it waits for its turn. Then no node answers for it.
+    /// Returns the nodes to ask about a group. The group may have been dropped while it was queued. In that case this
+    /// method returns all nodes, and none of them replies.
     private List<NodeId> replicasOf(GroupId group) {
         List<NodeId> voters = peers.votersOf(group);
         return voters.isEmpty() ? List.copyOf(peers.nodes()) : voters;
@@ -212,7 +224,7 @@ public final class Audits implements Ticking {
         order.reportTo(done, millis);
         if (orders.size() >= ORDERS_MAX) {
             done.completeExceptionally(new RejectedExecutionException(
-                    "this node already does this for " + ORDERS_MAX + " others; try again later"));
+                    "this node is already serving " + ORDERS_MAX + " requests of this kind; try again later"));
         } else if (!order.goOn()) {
             orders.add(order);
         }

@@ -11,22 +11,26 @@ import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The open batch of a shard: the messages that have arrived, the groups that they concern, and what these want to send
-/// and to write. [BatchLoop] decides when it ends. For the thread of the shard.
+/// The shard's current batch. It holds the messages that have arrived, the groups that have work to finish, the
+/// outgoing messages, and the log record that the groups are writing. [BatchLoop] decides when the batch ends.
+///
+/// Used only on the shard's thread.
 final class Batch {
 
-    /// A batch ends when its record has this fraction of the greatest size. The rest is left for one more command.
+    /// A batch is full when its record reaches the maximum record size divided by this number. The rest of the
+    /// maximum is reserved for one more command.
     private static final int RECORD_PART = 16;
 
-    /// After this time the thread reads its sockets before it runs the next command.
+    /// The time that a batch may spend on commands. After that, the thread reads its sockets before it runs another
+    /// command.
     private static final long WORK_NANOS = 20_000_000;
 
     final Arrivals arrived = new Arrivals();
 
-    /// The groups whose batch has to be ended.
+    /// The groups that need a call of [HostedGroup#endBatch].
     final GroupSet touched = new GroupSet();
 
-    /// The groups that have written since the last sync.
+    /// The groups that have written to the log since the last sync.
     final GroupSet writing = new GroupSet();
 
     private final ShardThread thread;
@@ -35,12 +39,12 @@ final class Batch {
     private final int bytesMax;
     private final BytesWriter record = new BytesWriter(1 << 16);
 
-    /// About how long the record will be when all groups have ended their batches.
+    /// The estimated size that the record will have when all groups have ended their batches.
     private long expectedBytes;
 
     private long dueNanos;
 
-    // For the delay breakdown.
+    // These fields are used for latency tracing.
     private Arrivals.@Nullable Addressed handled;
     private long workEndedNanos;
     private long lastWorkNanos;
@@ -56,6 +60,8 @@ final class Batch {
         this.bytesMax = log.recordBytesMax() / RECORD_PART;
     }
 
+    /// Queues a message that all protocols share, such as a command or a reply. A message to this node bypasses the
+    /// network.
     void send(GroupId group, NodeId to, GroupMessage message) {
         if (to.equals(self)) {
             arrived.add(
@@ -65,8 +71,8 @@ final class Batch {
         }
     }
 
-    /// Sends a message of a protocol. An acceptor answers its own node after a sync, when the time of the batch is
-    /// old.
+    /// Queues a message of a specific protocol. A message to this node is stamped with the current time, because an
+    /// acceptor replies to its own node after a sync, when the cached time of the batch is outdated.
     void send(GroupId group, NodeId to, Message message, GroupProtocol protocol) {
         if (to.equals(self)) {
             arrived.add(new Arrivals.Addressed(to, group, message, 0, thread.nanos()));
@@ -75,24 +81,25 @@ final class Batch {
         }
     }
 
-    /// Sends one frame to each node for which there are messages.
+    /// Sends the queued messages, in one frame for each destination node.
     void sendAll() {
         departure.leave(thread.nanos());
         departure = new Departure();
         outgoing.sendAll();
     }
 
-    /// Learns when the messages leave that are added now.
+    /// Returns the object that will record when the messages that are queued now are sent.
     Departure departure() {
         return departure;
     }
 
+    /// Adds the record of a replica to the log record of this batch.
     void write(GroupHost host, int kind, Consumer<BytesWriter> written) {
         write(host.id(), kind, written);
         writing.add(host);
     }
 
-    /// Adds a record that belongs to no replica.
+    /// Adds a record that does not belong to a replica, such as the decision of a two-phase commit.
     void write(GroupId owner, int kind, Consumer<BytesWriter> written) {
         LogRecords.write(owner, kind, written, record);
     }
@@ -101,7 +108,7 @@ final class Batch {
         return record.size() > 0;
     }
 
-    /// Returns the record, and begins the next one.
+    /// Returns the log record of this batch, and starts an empty one.
     ByteBuffer takeRecord() {
         ByteBuffer bytes = ByteBuffer.wrap(record.toByteArray());
         dropRecord();
@@ -113,33 +120,33 @@ final class Batch {
         expectedBytes = 0;
     }
 
-    /// The record will be this much longer when the groups end their batches.
+    /// Adds to the estimate of what the groups will write when they end their batches.
     void grew(long bytes) {
         expectedBytes += bytes;
     }
 
-    /// Whether the record has room for another command.
+    /// Returns whether the record has space for another command.
     boolean isShort() {
         return Math.max(expectedBytes, record.size()) < bytesMax;
     }
 
-    /// Starts the time that commands have.
+    /// Starts the time budget for the commands of this batch.
     void beginWork() {
         dueNanos = thread.now().nanos() + WORK_NANOS;
     }
 
-    /// The messages of this batch are handled.
+    /// Records that all messages of this batch have been handled.
     void endWork() {
         workEndedNanos = thread.nanos();
         lastWorkNanos = workEndedNanos - (dueNanos - WORK_NANOS);
     }
 
-    /// The thread was blocked for so long by the sync of the record.
+    /// Records how long the sync of the log blocked the thread.
     void endSync(long nanos) {
         lastSyncNanos = nanos;
     }
 
-    /// Sets whether the next batch follows as soon as the sockets are read.
+    /// Sets whether the next batch starts as soon as the sockets have been read.
     void setBusy(boolean busy) {
         isBusy = busy;
     }
@@ -148,8 +155,11 @@ final class Batch {
         return lastSyncNanos;
     }
 
-    /// When a frame that is read now counts as having arrived. If the thread was busy just before, the frame lay in
-    /// its socket or would have if it had come earlier, so the network did not cause that part of the delay.
+    /// Returns the arrival time to record for a frame that is read now.
+    ///
+    /// If the thread was busy just before, the frame was waiting in its socket, or would have waited had it arrived
+    /// earlier. The network did not cause that part of the delay, so the arrival time is moved back by the time of
+    /// that work.
     long frameArrivedNanos() {
         long nanos = thread.nanos();
         if (isBusy) {
@@ -158,21 +168,24 @@ final class Batch {
         return nanos - workEndedNanos < WORK_NANOS ? nanos - lastWorkNanos : nanos;
     }
 
-    /// Sets the message that is being handled; null if there is none.
+    /// Sets the message that is being handled, or null between messages.
     void handle(Arrivals.@Nullable Addressed message) {
         handled = message;
     }
 
-    /// When the message that is being handled reached this node; the current time if there is none.
+    /// Returns the time at which the message that is being handled reached this node. Between messages, it returns
+    /// the current time.
     long arrivedNanos() {
         return handled == null ? thread.nanos() : handled.nanos();
     }
 
+    /// Returns whether the commands of this batch have used up their time budget.
     boolean isLate() {
         return thread.nanos() - dueNanos > 0;
     }
 
-    /// Whether a command may run that has waited for the disk. These get as much time again as those that arrive.
+    /// Returns whether a command that has waited for the disk may run in this batch. Such commands get a second time
+    /// budget of the same length as the budget of new commands.
     boolean hasRoom() {
         return isShort() && thread.nanos() - dueNanos < WORK_NANOS;
     }

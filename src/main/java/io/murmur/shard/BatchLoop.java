@@ -2,31 +2,41 @@ package io.murmur.shard;
 
 import io.murmur.consensus.group.GroupMessage;
 
-/// Ends the batches of a shard. All that arrives before the thread has nothing else to do is one batch. Its end sends
-/// one frame to each node, writes one record to the log, and syncs. What follows from the sync begins the next batch.
+/// Drives the shard's batches, which implement group commit. All messages that arrive before the thread becomes idle
+/// form one batch. For each batch, this class:
 ///
-/// | state | next |
+/// 1. delivers the messages to their groups,
+/// 2. sends one frame to each node that the groups have messages for, and
+/// 3. appends one record to the log and syncs it, if the groups have written anything.
+///
+/// The frames leave before the sync, so the followers write an entry while the leader does. Work that results from
+/// the sync, such as an acknowledgement, belongs to the next batch.
+///
+/// | state | next state |
 /// |---|---|
-/// | `IDLE` | `OPEN` when any work has run |
-/// | `OPEN` | `RUNNING` when the tasks before it are done; `WAITING_FOR_ROOM` if the disk has to catch up |
-/// | `RUNNING` | with a record `READING_AGAIN`, or `SYNCING` if it came from there; else `OPEN` or `IDLE` |
-/// | `READING_AGAIN` | like `OPEN`, after the sockets were read |
+/// | `IDLE` | `OPEN`, when any work has run on the shard |
+/// | `OPEN` | `RUNNING`, when the tasks queued earlier are done; `WAITING_FOR_ROOM` if the disk must catch up |
+/// | `RUNNING`, with a record | `READING_AGAIN` the first time, and `SYNCING` the second time |
+/// | `RUNNING`, without a record | `OPEN` if messages are left, otherwise `IDLE` |
+/// | `READING_AGAIN` | the same as for `OPEN`, after the sockets have been read |
 /// | `SYNCING` | `OPEN` |
-/// | `WAITING_FOR_ROOM` | like `OPEN`, a few milliseconds later |
+/// | `WAITING_FOR_ROOM` | the same as for `OPEN`, a few milliseconds later |
 ///
-/// In every state but `IDLE` and `RUNNING`, exactly one task of this class is queued.
+/// In every state except `IDLE` and `RUNNING`, exactly one task of this class is queued on the thread.
 final class BatchLoop {
 
     private enum State {
         IDLE,
-        /// The end of the batch is queued.
+        /// The task that runs the batch is queued.
         OPEN,
-        /// The groups handle their messages.
+        /// The groups are handling their messages.
         RUNNING,
-        /// There is a record. What has arrived in the meantime shares its sync.
+        /// The batch has a record to write. The thread first reads its sockets again, so that new messages share the
+        /// sync.
         READING_AGAIN,
-        /// The sync is queued behind the replies that are ready, which need not wait for it.
+        /// The sync is queued behind the replies that are ready, so that those replies do not wait for it.
         SYNCING,
+        /// The batch is postponed until the log has space and the checkpoints have caught up.
         WAITING_FOR_ROOM
     }
 
@@ -40,7 +50,7 @@ final class BatchLoop {
     private final GroupTable groups;
     private State state = State.IDLE;
 
-    /// Whether commands have used up the time of this batch.
+    /// Whether commands have used up the time budget of this batch.
     private boolean isLate;
 
     BatchLoop(ShardLoop loop, ShardThread thread, Peers peers, Batch batch, ShardFiles files, GroupTable groups) {
@@ -52,7 +62,7 @@ final class BatchLoop {
         this.groups = groups;
     }
 
-    /// Opens a batch unless one is open.
+    /// Opens a batch, unless a batch is already open.
     void open() {
         if (state == State.IDLE) {
             state = State.OPEN;
@@ -60,7 +70,7 @@ final class BatchLoop {
         }
     }
 
-    /// Whether no message is handled until the disk has caught up.
+    /// Returns whether message handling is paused until the disk has caught up.
     boolean isWaitingForRoom() {
         return state == State.WAITING_FOR_ROOM;
     }
@@ -82,7 +92,7 @@ final class BatchLoop {
             runWithoutReplicas();
             return;
         } else if (!files.hasRoom()) {
-            // A checkpoint or a new log segment is ready within a moment, or DiskWatch finds the disk full.
+            // The wait is short: a checkpoint or a new log segment completes soon, or DiskWatch finds the disk full.
             state = State.WAITING_FOR_ROOM;
             loop.schedule(this::end, ROOM_MILLIS);
             return;
@@ -106,7 +116,7 @@ final class BatchLoop {
 
     private void sync() {
         if (!thread.isClosed()) {
-            // Queued first, so that batches go on if a replica meets corrupt rows.
+            // Queue the next batch first, so that batches continue even if a replica fails on a corrupt row below.
             endAfterReading(State.OPEN);
             long began = thread.nanos();
             files.append();
@@ -120,15 +130,17 @@ final class BatchLoop {
         groups.tickLater();
     }
 
-    /// An event loop reads its sockets before a scheduled task. The tasks that this queues must run first, too.
+    /// Runs the batch after the thread has read its sockets. An event loop reads its sockets before it runs a
+    /// scheduled task. Reading can queue further tasks, so the scheduled task queues the batch once more, behind
+    /// them.
     private void endAfterReading(State next) {
         state = next;
         batch.setBusy(true);
         loop.schedule(() -> loop.execute(this::end), 0);
     }
 
-    /// Delivers messages and ends the batches of the groups, until those of this node have nothing more to tell
-    /// each other, or the record is long enough.
+    /// Delivers the waiting messages, and then ends the batch of each affected group. Ending a batch can produce
+    /// messages for this node, so both steps repeat until no message is left or the record is full.
     private void handleArrived() {
         thread.readTime();
         batch.beginWork();
@@ -153,7 +165,8 @@ final class BatchLoop {
             }
             batch.grew(one.bytes());
             if (one.message() instanceof GroupMessage.Page) {
-                // The rows of a snapshot are in no log, but take memory, too.
+                // The rows of a snapshot are not written to the log, but they also take memory until the next
+                // checkpoint.
                 files.noteChanged(one.bytes());
             }
             batch.handle(one);
@@ -166,7 +179,8 @@ final class BatchLoop {
         }
     }
 
-    /// The replicas of this node are paused or stopped. Other nodes serve its clients.
+    /// Runs a batch while this node's replicas are paused or stopped. Replicas on other nodes still serve this node's
+    /// clients, so replies and reports are delivered. Messages for the local replicas are dropped.
     private void runWithoutReplicas() {
         for (Arrivals.Addressed one = batch.arrived.poll(true); one != null; one = batch.arrived.poll(true)) {
             if (one.message() instanceof GroupMessage.ToCaller

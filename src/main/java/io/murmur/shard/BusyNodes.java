@@ -7,22 +7,24 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/// Which nodes are slow to reply because they are running commands. For the thread of the shard.
+/// Tracks which nodes reply slowly because they are executing commands. Used only on the shard's thread.
 ///
-/// A busy node says so several times a second in a frame of one byte, which earlier versions ignore. The others then
-/// neither replace it as leader nor send its commands elsewhere. A node whose process is frozen or whose disk hangs
-/// sends no such frames. No guarantee depends on them.
+/// A busy node sends a one-byte frame several times a second, which older versions ignore. The other nodes then
+/// neither replace that node as leader nor send its commands to another replica. A node whose process is frozen or
+/// whose disk hangs sends no such frames, so it is still replaced. No guarantee depends on these frames.
 public final class BusyNodes {
 
-    /// The thread of the sender is in one long task, and reads none of its links. Another thread sends this.
+    /// The frame which says that the sender's shard is in one long task and is not reading its connections. Another
+    /// thread of the sender sends this frame.
     public static final byte OCCUPIED = 'o';
 
-    /// Commands wait in line at the sender.
+    /// The frame which says that commands are queued at the sender.
     private static final byte BEHIND = 'b';
 
     private static final int VALID_MILLIS = 1_000;
 
-    /// The shard looks at the time much more often than this, unless its thread is held up.
+    /// The gap between two clock readings that counts as a stall. The shard reads the clock much more often, unless
+    /// its thread is blocked.
     private static final int STALL_MILLIS = 500;
 
     private final NodeId self;
@@ -41,7 +43,8 @@ public final class BusyNodes {
         this.stalledUntilNanos = now.nanos();
     }
 
-    /// The shard has looked at the time. After a stall of its thread, the replies of all nodes are waiting unread.
+    /// Records that the shard has read the clock. After a stall of this thread, the replies of all nodes are still
+    /// unread in their sockets, so all nodes count as delayed for a while.
     void noteTime(Now later) {
         if (later.hasReached(now.nanosAfterMillis(STALL_MILLIS))) {
             stalledUntilNanos = later.nanosAfterMillis(STALL_MILLIS);
@@ -49,12 +52,12 @@ public final class BusyNodes {
         now = later;
     }
 
-    /// A batch has used up its time with commands.
+    /// Records that commands have used up the time budget of a batch.
     void noteLateBatch() {
         isBehind = true;
     }
 
-    /// Tells the others if this node is behind. Call it several times a second.
+    /// Notifies the other nodes if commands are queued on this node. Must be called several times a second.
     void tick() {
         untilNanos.values().removeIf(now::hasReached);
         if (isBehind) {
@@ -66,14 +69,14 @@ public final class BusyNodes {
         }
     }
 
-    /// Takes a frame of one byte.
+    /// Handles a one-byte frame from a node.
     void receive(NodeId from, byte code) {
         if (code == OCCUPIED || code == BEHIND) {
             untilNanos.put(from, now.nanosAfterMillis(VALID_MILLIS));
         }
     }
 
-    /// Whether replies of a node are late because it, or this node, is busy.
+    /// Returns whether the replies of a node are late because that node or this node is busy.
     boolean delays(NodeId node) {
         Long until = untilNanos.get(node);
         return !now.hasReached(stalledUntilNanos) || (until != null && !now.hasReached(until));

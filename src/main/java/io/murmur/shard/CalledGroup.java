@@ -14,7 +14,11 @@ import io.murmur.machine.Now;
 import io.murmur.resp.Reply;
 import java.util.List;
 
-/// A group as the clients of this node use it, wherever its replicas are.
+/// The sending side of one group on this node. It passes the commands of this node's clients to the group's
+/// [Requester], which sends them to the leader or proposer and retries them. It also connects the requester to the
+/// shard's clock and network.
+///
+/// Every node has an instance for every group, even if it has no replica of that group.
 final class CalledGroup implements CallerStep, Ticking {
 
     private final GroupId group;

@@ -10,50 +10,58 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Brings the replicas of a started node up to date, and tells the node how far they are. The public methods run on
-/// any thread, the others on that of the shard.
+/// Brings the replicas of a node up to date after the node starts, and reports their progress for the readiness
+/// check.
 ///
-/// An idle group sends no messages, so a restarted replica would not learn what it has missed. So each replica asks
-/// ([HostedGroup#catchUp]) until it has caught up once.
+/// An idle group sends no messages, so a restarted replica would never learn what it has missed. This class therefore
+/// makes each replica ask ([HostedGroup#catchUp]) until the replica has caught up once.
+///
+/// The public methods may be called from any thread. The other methods are used only on the shard's thread.
 public final class CatchUp {
 
-    /// A replica that has not caught up since the start.
+    /// A replica that has not caught up since the node started.
     ///
-    /// @param available the replicas whose disks let them take part; this one only if it can vote
+    /// @param available the replicas whose disks allow them to take part. It includes this node's replica only if
+    ///     that replica can vote
     public record Behind(GroupId group, List<NodeId> available) {}
 
-    /// A group that cannot serve for this long, although a majority is reachable, is not reported any more.
+    /// A group is no longer reported as behind after it has been unable to serve for this number of ticks, although a
+    /// majority was reachable.
     private static final int GIVE_UP_TICKS = 10_000 / DiskWatch.TICK_MILLIS;
 
     private final Peers peers;
     private final Map<GroupId, GroupHost> hosted;
     private final Runnable whenDone;
 
-    /// The groups that have not caught up, each with the ticks for which it has had a majority but could not serve.
+    /// The groups that have not caught up. Each value is the number of ticks for which the group had a majority but
+    /// could not serve.
     private final SortedMap<GroupId, Integer> waiting = new TreeMap<>();
 
     private long ticks;
     private volatile List<Behind> behind = List.of();
     private volatile boolean isRebuilt;
 
-    /// @param whenDone runs before the last replica is reported to have caught up
+    /// Creates the tracker for the replicas in `hosted`.
+    ///
+    /// @param whenDone runs just before the last replica is reported as caught up
     CatchUp(Peers peers, Map<GroupId, GroupHost> hosted, Runnable whenDone) {
         this.peers = peers;
         this.hosted = hosted;
         this.whenDone = whenDone;
     }
 
-    /// The replicas that have not caught up since the start, and still may.
+    /// Returns the replicas that have not caught up since the node started, and that are still expected to.
     public List<Behind> behind() {
         return behind;
     }
 
-    /// Whether every replica that the map gives to this node votes, so that no loss of data is left to repair.
+    /// Returns whether every replica that the partition map assigns to this node can vote, which means that no lost
+    /// data is left to restore.
     public boolean isRebuilt() {
         return isRebuilt;
     }
 
-    /// Makes the replicas that are here now ask for what they have missed.
+    /// Makes the existing replicas start asking for what they have missed.
     void begin() {
         hosted.keySet().forEach(group -> waiting.put(group, 0));
         behind = hosted.values().stream()
@@ -81,7 +89,7 @@ public final class CatchUp {
             }
         }
         if (waiting.isEmpty()) {
-            // A node that reports ready must not show an earlier number of learners.
+            // Refresh the statistics first: a node that reports ready must not show an outdated number of learners.
             whenDone.run();
         }
         behind = List.copyOf(found);
@@ -95,7 +103,8 @@ public final class CatchUp {
         return new Behind(host.id(), available);
     }
 
-    /// Also called when the map changes, since a node that has lost data may be given further groups.
+    /// Finds the replicas that should vote but cannot, and waits for them too. It is also called when the partition
+    /// map changes, because a node that has lost data may be assigned further groups.
     void noteVoters() {
         List<GroupId> lacking = peers.groups().stream()
                 .filter(group -> peers.votersOf(group).contains(peers.self()) && !isVoter(hosted.get(group)))
@@ -108,7 +117,9 @@ public final class CatchUp {
         return host != null && host.group().isVoter();
     }
 
-    /// @return whether the replica may still catch up
+    /// Makes a replica ask for what it has missed, if a majority is reachable.
+    ///
+    /// @return whether the replica is still expected to catch up
     private boolean ask(GroupHost host, Replicas replicas) {
         int stalled = replicas.isMajority(peers::isReachable)
                 ? host.group().catchUp(replicas, ticks, waiting.getOrDefault(host.id(), 0))

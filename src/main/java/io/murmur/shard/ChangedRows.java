@@ -10,17 +10,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The rows of a group that have changed between two checkpoints. For one thread.
+/// The rows of one group that have changed between two checkpoints. Not thread-safe.
 ///
-/// They stand in a hash table, which is several times faster than a tree, until a listing needs their order.
+/// The rows are kept in a hash table, which is several times faster than a tree. They move to a tree only when a
+/// listing needs them in order.
 final class ChangedRows {
 
-    /// Null for deleted rows.
+    /// The new row of each changed key. The value is null if the row was deleted.
     private Map<Key, @Nullable Row> rows = new HashMap<>();
-    /// The keys that have got a row with pages.
+    /// The keys that were given a row with pages, which is the row of a large collection or string.
     private final Set<Key> paged = new HashSet<>();
 
-    /// @param row null if it was deleted
+    /// Records a change.
+    ///
+    /// @param row the new row, or null if the row was deleted
     void put(Key key, @Nullable Row row) {
         rows.put(key, row);
         if (row != null && row.item().content().hasPages()) {
@@ -32,7 +35,7 @@ final class ChangedRows {
         return paged.contains(key);
     }
 
-    /// All of them, in any order.
+    /// Returns all changes, in no particular order.
     Map<Key, @Nullable Row> all() {
         return rows;
     }

@@ -11,25 +11,29 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/// Writes changed rows to RocksDB in the background, each group's together with the state of its protocol. When a flush
-/// has brought them to the disk, it releases the log records before them. For the thread of the shard.
+/// Writes checkpoints, so that the log can be released. Used only on the shard's thread.
+///
+/// A checkpoint writes the changed rows of each group to RocksDB, together with the state of the group's protocol.
+/// The write runs in the background. It becomes durable only when RocksDB flushes its write buffer. After that flush,
+/// this class releases the log records that the checkpoint covers.
 final class Checkpointer {
 
-    /// Rows are flushed after this time, however few they are, since a start replays the log behind them.
+    /// The longest time between two flushes. Even a few rows are flushed after this time, because a restart must
+    /// replay the log from the last flush.
     private static final int FLUSH_MILLIS = 60_000;
 
-    /// A checkpoint begins after this much of the log for each group, within the limits below. Rows that stay in
-    /// memory for longer are copied by every garbage collection, but each checkpoint also writes the state of its
-    /// groups.
+    /// A checkpoint begins when the log has grown by this number of bytes per group, within the two limits below.
+    /// Rare checkpoints keep rows in memory, where every garbage collection copies them. Frequent checkpoints write
+    /// the state of the groups more often.
     private static final long LOGGED_BYTES_PER_GROUP = 4 << 10;
 
     private static final long LOGGED_BYTES_MIN = 128 << 10;
     private static final long LOGGED_BYTES_MAX = 1 << 20;
 
-    /// What a flush that has begun will make unnecessary.
+    /// A flush in progress, and the part of the log that can be released when it ends.
     ///
-    /// @param needed the first record of the log that is still needed afterwards
-    /// @param replayedBytes how much less a start will replay
+    /// @param needed the first log record that is still needed after the flush
+    /// @param replayedBytes the number of bytes that a restart no longer has to replay after the flush
     private record Flush(long needed, long replayedBytes) {}
 
     private final ShardThread thread;
@@ -43,15 +47,16 @@ final class Checkpointer {
     private boolean isRunning;
     private boolean isUnflushed;
 
-    /// About how much has changed in memory only.
+    /// The approximate size of the changes that have not been written to RocksDB.
     private long dirtyBytes;
 
     private long loggedBytes;
-    /// How much of the log a start would read into memory. A few rows that change all the time never fill a buffer.
+    /// The number of log bytes that a restart would read into memory. This needs a limit of its own, because a few
+    /// rows that change constantly never fill RocksDB's write buffer.
     private long replayedBytes;
     private long flushNanos;
 
-    /// The last record of the log at the previous flush.
+    /// The last log record at the time of the previous flush.
     private long flushedRecord;
 
     private @Nullable Flush flush;
@@ -68,23 +73,24 @@ final class Checkpointer {
         this.flushNanos = thread.now().nanosAfterMillis(FLUSH_MILLIS);
     }
 
-    /// Rows of about this size are about to change.
+    /// Records that rows of about this size are going to change.
     void noteChanged(long bytes) {
         dirtyBytes += bytes;
     }
 
-    /// The same for a record of the log.
+    /// Records that a record of this size is being appended to the log. Its bytes also count as changed rows.
     void noteLogged(long bytes) {
         noteChanged(bytes);
         loggedBytes += bytes;
         replayedBytes += bytes;
     }
 
-    /// Whether changes arrive faster than the disk takes them, so that the shard must wait.
+    /// Returns whether changes arrive faster than the disk can write them, so that the shard must wait.
     boolean isFull() {
         return isRunning && dirtyBytes > 2 * dirtyBytesMax;
     }
 
+    /// Begins a checkpoint if enough has been logged or changed since the last one.
     void beginIfMuch() {
         long groups = owner.hosted().size();
         if (loggedBytes > Math.clamp(groups * LOGGED_BYTES_PER_GROUP, LOGGED_BYTES_MIN, LOGGED_BYTES_MAX)) {
@@ -95,9 +101,10 @@ final class Checkpointer {
         }
     }
 
-    /// Begins a checkpoint, if one is needed and possible.
+    /// Begins a checkpoint if one is needed and possible.
     void begin() {
-        // Changes that are not in the log yet wait for the next call, unless the log needs this one to get room.
+        // Wait for the next call if some changes are not in the log yet, unless the log needs this checkpoint to free
+        // space.
         boolean isEarly = batch.hasRecord() && log.hasRoom();
         if (isRunning || isEarly || !files.uses(stored)) {
             return;
@@ -109,13 +116,13 @@ final class Checkpointer {
             return;
         }
         Room room = files.room();
-        // When room is short, the log must reuse its files instead of growing.
+        // When disk space is low, the log must reuse its files instead of growing.
         boolean isFlushDue = some.stream().anyMatch(one -> one.group().needsFlush())
                 || thread.now().hasReached(flushNanos)
                 || replayedBytes > 2 * dirtyBytesMax
                 || room != Room.ENOUGH
                 || log.shortage() != null;
-        // A flush that runs out of room would stop the node.
+        // A flush that runs out of disk space would stop the node.
         if (room != Room.NONE && (hasChanges || isFlushDue)) {
             write(some, isFlushDue);
         }
@@ -135,11 +142,13 @@ final class Checkpointer {
             try {
                 stored.write(changes, last);
                 boolean flushes = isFlushDue || stored.isFull();
-                // A second full buffer waits for the first, which limits their memory.
+                // A second full write buffer waits for the flush of the first one. This limits the memory of the
+                // buffers.
                 if (isFlushDue || (flushes && stored.isFlushing())) {
                     stored.flush();
                 } else if (flushes) {
-                    // Checkpoints continue meanwhile. Rows that waited for the flush would grow old in the heap.
+                    // Flush without waiting, so that checkpoints continue. Rows that waited for the flush would move
+                    // to the old generation of the heap.
                     stored.beginFlush();
                 }
                 boolean isFlushing = stored.isFlushing();
@@ -159,9 +168,11 @@ final class Checkpointer {
         });
     }
 
-    /// @param last the last record of the log when the checkpoint began
+    /// Completes a checkpoint whose rows have been written, and releases the log if a flush has ended.
+    ///
+    /// @param last the last log record at the time when the checkpoint began
     /// @param flushes whether a flush has begun that includes this checkpoint
-    /// @param isFlushing whether that flush, or an earlier one, has not ended
+    /// @param isFlushing whether that flush, or an earlier one, is still running
     private void written(List<GroupHost> some, long bytes, long last, boolean flushes, boolean isFlushing) {
         isUnflushed = !flushes || isFlushing;
         dirtyBytes -= bytes;
@@ -178,10 +189,10 @@ final class Checkpointer {
         }
     }
 
-    /// The first record that a group still needs when the checkpoint at `last` is on the disk.
+    /// Returns the first log record that any group still needs once the checkpoint at record `last` is on disk.
     ///
-    /// A group without a leader or a majority cannot commit its last entries. It would keep the log of all other
-    /// groups for as long, so its entries are written again at the end of the log.
+    /// A group without a leader or a majority cannot commit its last entries. Those entries would keep the shared log
+    /// from being released for all groups, so this method has them written again at the end of the log.
     private long firstNeeded(long last) {
         long needed = last + 1;
         long stale = Math.min(flushedRecord + 1, log.firstOfSegment());

@@ -13,47 +13,51 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// Brings the commands of clients to the shard of their node, and the answers back. Thread-safe.
+/// Passes the commands of clients from their connections to the shard's thread, and passes the replies back.
+/// Thread-safe.
 ///
-/// The thread of the shard is woken once for all commands that arrive before it looks. Large ones wait in line
-/// while many others are under way: until a command is answered, its values take up memory several times at each
-/// replica.
+/// The shard's thread is woken only once for all commands that arrive before it runs.
+///
+/// This class also limits the commands in flight. Until a command has its reply, each replica holds several copies of
+/// the command's values in memory. A large command therefore waits in a queue while too many bytes are in flight.
 public final class ClientCommands implements ShardClients {
 
-    /// Takes the answer to a command. Called once; must neither block nor throw.
+    /// Receives the outcome of one command. Exactly one of [#answered], [#gaveUp] and [#overloaded] is called. The
+    /// methods must neither block nor throw.
     public interface Receiver {
 
         void answered(Reply reply, Served served);
 
-        /// There was no answer in time.
+        /// Reports that the command has ended without a reply, for example after a timeout.
         ///
-        /// @param mayHaveRun whether the command may take effect, now or later
+        /// @param mayHaveRun whether the command may have taken effect or may still take effect
         void gaveUp(boolean mayHaveRun);
 
-        /// There was no room for the command. Nothing has happened, and nothing will.
+        /// Reports that the command was rejected because too many commands are in flight. It was not executed and
+        /// never will be.
         void overloaded();
 
-        /// Whether the client of a blocking command is still there. First asked when the command has found nothing and
-        /// begins to wait, then repeatedly until it is answered.
+        /// Returns whether the client of a blocking command is still waiting. It is first called when the command has
+        /// found nothing and starts to block, and then repeatedly until the command has its reply.
         default boolean isAwaited() {
             return true;
         }
     }
 
-    /// Sends a command to the leader of its group.
+    /// Sends a command to the leader or proposer of its group. In a node, this is [Shard#call].
     @FunctionalInterface
     public interface Sender {
         void call(GroupId group, GroupRequest call, int timeoutMillis);
     }
 
-    /// How much may be under way.
+    /// The limits for commands in flight.
     ///
-    /// @param commands how many commands may wait for an answer
-    /// @param bytes how long they may be together, unless it is a single one
+    /// @param commands the maximum number of commands that wait for a reply
+    /// @param bytes the maximum total size of those commands. A single command may be larger
     public record Limits(int commands, long bytes) {}
 
-    /// Commands with less than this part of [Limits#bytes] have as much room again for themselves: they need not
-    /// wait because others write large values.
+    /// A command is small if its size is less than [Limits#bytes] divided by this number. Small commands may use
+    /// twice the byte limit, so that they do not wait behind clients that write large values.
     private static final int SMALL_PART = 64;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -69,7 +73,7 @@ public final class ClientCommands implements ShardClients {
     private final AtomicBoolean wakes = new AtomicBoolean();
     private final AtomicInteger inFlight = new AtomicInteger();
 
-    // For the thread of the shard.
+    // The following fields are used only on the shard's thread.
     private final ArrayDeque<Arrived> line = new ArrayDeque<>();
     private final LookupTable<Long, Integer> inLine = new LookupTable<>();
     private final LookupTable<Long, Waiting> waiting = new LookupTable<>();
@@ -77,21 +81,23 @@ public final class ClientCommands implements ShardClients {
     private long lastId;
     private @Nullable Sender sender;
 
-    /// @param loop the thread of the shard
+    /// Creates the queue. It rejects commands until [#open] is called.
+    ///
+    /// @param loop runs tasks on the shard's thread
     public ClientCommands(Executor loop, Limits limits) {
         this.loop = loop;
         this.limits = limits;
     }
 
-    /// Commands are taken from now on. On the thread of the shard.
+    /// Starts accepting commands. Must be called on the shard's thread.
     public void open(Sender opened) {
         sender = opened;
     }
 
-    /// Sends commands to the leader of a group.
+    /// Queues a request for the leader or proposer of a group. May be called from any thread.
     ///
-    /// @param call its id does not matter
-    /// @param timeoutMillis how long it may wait in line, and then for an answer
+    /// @param call the request. Its id is ignored, because this class assigns a new one
+    /// @param timeoutMillis the longest time that the request may wait in the queue, and then again for its reply
     public void submit(GroupId group, GroupRequest call, int timeoutMillis, Receiver receiver) {
         if (inFlight.incrementAndGet() > limits.commands()) {
             inFlight.decrementAndGet();
@@ -100,7 +106,8 @@ public final class ClientCommands implements ShardClients {
         }
         long weight = 0;
         for (Request command : call.commands()) {
-            // Who may wait for ever must not take the room of those who would serve him.
+            // Blocking commands do not count against the byte limit. Otherwise they could starve the writes that
+            // would wake them.
             weight += call.mayBlock() ? 0 : command.weight();
         }
         arrived.add(new Arrived(
@@ -114,11 +121,12 @@ public final class ClientCommands implements ShardClients {
         }
     }
 
-    /// How many commands wait for an answer.
+    /// Returns the number of commands that are waiting for a reply.
     public int inFlight() {
         return inFlight.get();
     }
 
+    /// Starts the queued and the newly arrived commands, as far as the byte limit allows. Runs on the shard's thread.
     private void take() {
         wakes.set(false);
         long nanos = System.nanoTime();
@@ -128,7 +136,7 @@ public final class ClientCommands implements ShardClients {
             start(first, nanos);
         }
         for (Arrived one = arrived.poll(); one != null; one = arrived.poll()) {
-            // Commands of one connection keep their order.
+            // A command must not overtake a queued command of the same connection.
             if (inLine.contains(one.call().connection()) || !hasRoomFor(one)) {
                 line.add(one);
                 countInLine(one, 1);

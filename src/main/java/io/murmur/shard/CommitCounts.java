@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/// What the coordinator of a node has done and heard. Thread-safe.
+/// The counters of this node's transaction coordinator, and the blocked transactions that it knows of. Metrics and
+/// reports for operators read them. Thread-safe.
 public final class CommitCounts implements CommitMeter {
 
     private final Map<Event, LongAdder> counts = new ConcurrentHashMap<>();
@@ -23,7 +24,7 @@ public final class CommitCounts implements CommitMeter {
         return count == null ? 0 : count.sum();
     }
 
-    /// See [#show].
+    /// Returns the blocked transactions that were last passed to [#show].
     public List<BlockedTransaction> blocked() {
         return blocked;
     }

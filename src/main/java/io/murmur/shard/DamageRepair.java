@@ -16,12 +16,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Decides when a node with corrupt rows may set its groups aside and fetch them anew. For the thread of the
-/// shard; lives from the first damage until then.
+/// Decides when a node with corrupt rows may discard its replicas and fetch them again from the other nodes. An
+/// instance exists from the first corrupt row until the files are replaced. Used only on the shard's thread.
 ///
-/// The node forgets its votes and entries with that. So each group needs a majority without it, whose replicas
-/// have just read all their rows and agree. A node that knows of damage calls its rows unreadable before it asks the
-/// others, so two damaged nodes never count on each other.
+/// Discarding the replicas also discards this node's votes and log entries. So every group needs a majority without
+/// this node, and the replicas of that majority must just have read all their rows and found them equal.
+///
+/// A node that knows of corrupt rows reports its replicas as unreadable before it asks the other nodes. Two damaged
+/// nodes therefore never rely on each other.
 final class DamageRepair {
 
     private static final Logger LOG = LoggerFactory.getLogger(DamageRepair.class);
@@ -38,7 +40,9 @@ final class DamageRepair {
     private long againNanos;
     private String told = "";
 
-    /// @param auditor runs an audit
+    /// Creates the repair, which makes its first attempt at the next tick.
+    ///
+    /// @param auditor starts an audit on the shard
     DamageRepair(
             ShardThread thread,
             Peers peers,
@@ -60,7 +64,7 @@ final class DamageRepair {
         return hosted;
     }
 
-    /// Whether the groups have so many replicas that the others can be a majority.
+    /// Returns whether every group has enough replicas to form a majority without this node.
     boolean isPossible() {
         return hosted().values().stream().allMatch(members -> hasMajority(members, _ -> true));
     }
@@ -72,13 +76,13 @@ final class DamageRepair {
                 >= Quorums.majorityOf(members.size());
     }
 
-    /// Tries again, if that is due.
+    /// Starts another attempt if one is due.
     void tick() {
         if (!isBusy && thread.now().hasReached(againNanos)) {
             String obstacle = obstacle();
             if (obstacle == null) {
                 isBusy = true;
-                // Reading all rows takes long, so the replicas are asked once more whether they are still there.
+                // Comparing all rows takes a long time, so check afterwards that the replicas are still available.
                 compare(true, () -> compare(false, replaceFiles));
             } else {
                 postpone(obstacle, PAUSE_MILLIS);
@@ -88,17 +92,17 @@ final class DamageRepair {
 
     private @Nullable String obstacle() {
         if (!isPossible()) {
-            return "that needs three replicas. Restore a backup";
+            return "the repair needs at least three replicas. Restore a backup";
         }
         if (files.disk().hasSetAside()) {
             return RowFiles.asideOf(files.disk().path())
-                    + " is left from earlier damage. Replace the disk, or move that folder away";
+                    + " is left from earlier damage. Replace the disk, or move that directory away";
         }
         if (!files.hasRoomForCopy()) {
-            return "the disk has no room for a second copy. Make room";
+            return "the disk has no space for a second copy of the rows. Free disk space";
         }
         boolean areThere = hosted().values().stream().allMatch(members -> hasMajority(members, peers::isReachable));
-        return areThere ? null : "too few other replicas take part. Bring them back";
+        return areThere ? null : "too few other replicas are available. Start or reconnect their nodes";
     }
 
     private void compare(boolean reads, Runnable then) {
@@ -108,7 +112,7 @@ final class DamageRepair {
             if (refused == null && found.stream().allMatch(this::isWholeElsewhere)) {
                 then.run();
             } else {
-                postpone("too few other replicas are known to be whole. bin/murmur verify names them", pauseMillis);
+                postpone("too few other replicas are known to be intact. Run bin/murmur verify", pauseMillis);
                 pauseMillis = Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX);
             }
         }));
@@ -126,11 +130,11 @@ final class DamageRepair {
         againNanos = thread.now().nanosAfterMillis(millis);
         if (!obstacle.equals(told)) {
             told = obstacle;
-            LOG.error("The corrupt rows of {} namespaces are not fetched anew: {}", files.protocolWords(), obstacle);
+            LOG.error("The corrupt rows of {} namespaces cannot be repaired yet: {}", files.protocolWords(), obstacle);
         }
     }
 
-    /// Why the last attempt was given up; empty if none was.
+    /// Returns the reason why the last attempt was postponed, or an empty string if none was.
     String obstacleTold() {
         return told;
     }

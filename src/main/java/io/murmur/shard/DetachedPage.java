@@ -12,8 +12,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// A page of a group's rows that another thread reads, while the group goes on. A row that changes
-/// meanwhile is in it as it was or as it is.
+/// A page of a group's rows that a background thread can read while the group keeps running. If a row changes in the
+/// meantime, the page contains either its old or its new version.
 final class DetachedPage {
 
     private final GroupId group;
@@ -21,10 +21,12 @@ final class DetachedPage {
     private final @Nullable Key after;
     private final int limit;
     private final NavigableMap<Key, @Nullable Row> recent = new TreeMap<>();
-    /// Behind this key there may be more changes than were copied; null if there are none.
+    /// The last key up to which all in-memory changes were copied, or null if all changes were copied.
     private @Nullable Key horizon;
 
-    /// @param after the key behind which it begins; null for the first one
+    /// Creates a page that has not been read yet.
+    ///
+    /// @param after the page begins after this key; null for the first page
     DetachedPage(GroupId group, StoredRows stored, @Nullable Key after, int limit) {
         this.group = group;
         this.stored = stored;
@@ -32,7 +34,8 @@ final class DetachedPage {
         this.limit = limit;
     }
 
-    /// Copies the changes that lie over the stored rows. Later ones go over earlier ones.
+    /// Copies in-memory changes, which override the stored rows. The changes of a later call override those of an
+    /// earlier call.
     DetachedPage with(NavigableMap<Key, @Nullable Row> changes) {
         int copied = 0;
         for (var change : (after == null ? changes : changes.tailMap(after, false)).entrySet()) {
@@ -50,12 +53,12 @@ final class DetachedPage {
         return one == null || (other != null && other.compareTo(one) < 0) ? other : one;
     }
 
-    /// Rows, and up to where these are all.
+    /// The rows of a page.
     ///
-    /// @param upTo null if there are no more
+    /// @param upTo the last key that the page covers; null if there are no further rows
     record Content(List<KeyedRow> rows, @Nullable Key upTo) {}
 
-    /// Reads it, on any thread. Null if the rows are closed.
+    /// Reads the page, or returns null if the row store is closed. May be called from any thread.
     @Nullable
     Content read() {
         List<KeyedRow> page = stored.whileOpen(() -> stored.after(group, new WantedRows(after, limit)));

@@ -12,32 +12,38 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// The way to other nodes, through a third one where two are cut from each other. For the thread of the shard.
+/// Sends frames to other nodes, and relays them through a third node when the direct link is down. Used only on the
+/// shard's thread.
 ///
-/// Without it the clients of a node that reaches a majority, but not the leader, would never be served: the others
-/// see no reason to elect. A node that cannot be reached is probed through one neighbour after the other. It counts
-/// as reachable only while it answers, so one that has ended is replaced as soon as without detours.
+/// Without relaying, a node that reaches a majority but not the leader could never serve its clients, because the
+/// other replicas see no reason for an election.
+///
+/// This class probes an unreachable node through each reachable neighbour in turn. The node counts as reachable only
+/// while it replies to the probes. A leader that has crashed is therefore replaced as quickly as without relaying.
 final class Detours implements ShardLinks {
 
-    /// So long after its last answer a node counts as reachable.
+    /// How long a node counts as reachable after its last reply to a probe.
     private static final int VALID_MILLIS = 1_000;
 
     private static final int PROBED_TICKS = 3;
-    /// A frame of [Outgoing] that begins with group 0 has another kind of message behind it.
+    /// The prefix of a relayed frame. A frame of [Outgoing] never starts like this: it can start with group 0, but no
+    /// message has the kind 2.
     private static final byte[] MARK = {0, 2};
 
     private static final int PROBE = 0;
     private static final int ANSWER = 1;
     private static final int FRAME = 2;
 
-    /// How a node was last heard of.
+    /// The relay route to one node, as learned from the last relayed frame of that node.
     private static final class Way {
         private @Nullable NodeId through;
-        /// Of its process. Replicas handle a command that comes twice once only within one process.
+        /// The start number of the node's process. A relayed frame is addressed to one process, because replicas
+        /// detect a duplicate command only within one process.
         private long start;
         private boolean isAnswering;
         private long untilNanos;
-        /// For so many more ticks it counts as cut off by its own word. It may notice that before this node does.
+        /// The number of ticks for which the direct link still counts as down because the node has sent a probe. The
+        /// node may notice the failure before this node does.
         private int probedTicks;
     }
 
@@ -47,6 +53,8 @@ final class Detours implements ShardLinks {
     private final Map<NodeId, Way> ways = new TreeMap<>();
     private int ticks;
 
+    /// Creates the routes of this node.
+    ///
     /// @param nodes all nodes of the cluster
     Detours(NodeId self, Set<NodeId> nodes, ShardLinks direct) {
         this.self = self;
@@ -54,12 +62,13 @@ final class Detours implements ShardLinks {
         follow(nodes);
     }
 
-    /// Sets the start number of this process, before any frame is sent. See [io.murmur.consensus.group.Caller].
+    /// Sets the start number of this process (see [io.murmur.consensus.group.Caller]). Must be called before any
+    /// frame is sent.
     void begin(long number) {
         start = number;
     }
 
-    /// The cluster has these nodes now.
+    /// Updates the set of the cluster's nodes.
     void follow(Set<NodeId> nodes) {
         ways.keySet().retainAll(nodes);
         nodes.forEach(node -> ways.computeIfAbsent(node, _ -> new Way()));
@@ -92,7 +101,7 @@ final class Detours implements ShardLinks {
         direct.send(through, out.raw(content).toByteArray());
     }
 
-    /// Probes the nodes that cannot be reached directly. Call it several times a second.
+    /// Probes the nodes that are not directly reachable. Must be called several times a second.
     void tick(Now now) {
         ticks++;
         List<NodeId> neighbours =
@@ -114,7 +123,8 @@ final class Detours implements ShardLinks {
         return frame.length > MARK.length && Arrays.equals(frame, 0, MARK.length, MARK, 0, MARK.length);
     }
 
-    /// Takes a frame for which [#isDetoured] holds, and passes it on or hands its content to `here`.
+    /// Handles a frame for which [#isDetoured] is true. Forwards the frame if it is addressed to another node, and
+    /// otherwise passes its content to `here`.
     void receive(NodeId neighbour, byte[] frame, Now now, BiConsumer<NodeId, byte[]> here) {
         BytesReader in = new BytesReader(frame).skip(MARK.length);
         int kind = in.count(FRAME);

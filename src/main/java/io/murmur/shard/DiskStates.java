@@ -9,20 +9,21 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/// What is wrong with the disks of this node and the others. For the thread of the shard.
+/// Tracks the state of this node's disk and of the other nodes' disks. Used only on the shard's thread.
 ///
-/// A node whose disk is not fine says so again and again, in a frame of one byte; frames with messages are longer.
-/// So the others elect at once, and tell their clients why they refuse. No guarantee depends on these frames.
+/// A node whose disk is not fine announces its state repeatedly in a one-byte frame. Frames with messages are always
+/// longer. The other nodes can then elect a new leader at once, and can tell their clients why a write is rejected.
+/// No guarantee depends on these frames.
 final class DiskStates {
 
-    /// What a disk is good for.
+    /// The state of a node's disk.
     enum State {
         FINE('f'),
-        /// It is down to its reserve. Its replicas take part, but only in writes that remove something.
+        /// Only the reserve is left. The node's replicas take part, but accept only writes that remove data.
         NEARLY_FULL('n'),
-        /// Its replicas pause until there is room.
+        /// The node's replicas are paused until there is free space.
         FULL('u'),
-        /// Its replicas have stopped.
+        /// The node's replicas have stopped because of corrupt rows.
         DAMAGED('d');
 
         private final byte code;
@@ -36,7 +37,8 @@ final class DiskStates {
         }
     }
 
-    /// A node that says nothing for so long counts as fine: it may have been restarted.
+    /// How long an announcement is valid. A node that stops announcing counts as fine, because it may have been
+    /// restarted.
     private static final int VALID_MILLIS = 1_000;
 
     private record Heard(State state, long untilNanos) {}
@@ -53,7 +55,8 @@ final class DiskStates {
         this.nodes = nodes;
     }
 
-    /// Notes the state of this node's disk and tells the others. Call it several times a second.
+    /// Records the state of this node's disk, and announces it to the other nodes if it is not fine or has just
+    /// become fine. Must be called several times a second.
     void announce(State state, Now now) {
         if (state != State.FINE || own != State.FINE) {
             nodes.get().stream()
@@ -64,7 +67,7 @@ final class DiskStates {
         heard.values().removeIf(one -> now.hasReached(one.untilNanos()));
     }
 
-    /// Takes the byte that another node has announced.
+    /// Handles the one-byte frame that another node has sent.
     void receive(NodeId from, byte code, Now now) {
         for (State state : State.values()) {
             if (state.code == code) {
@@ -81,7 +84,7 @@ final class DiskStates {
         return last == null ? State.FINE : last.state();
     }
 
-    /// Whether enough replicas for a write can be reached, but too few of them have room.
+    /// Returns whether a majority of the replicas is reachable, but too few of them have disk space for a write.
     ///
     /// @param usesReserve whether the write may use the reserve
     boolean lacksRoom(List<NodeId> members, boolean usesReserve) {

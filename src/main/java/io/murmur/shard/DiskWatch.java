@@ -19,12 +19,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Watches the disk of a shard for lack of room and for corrupt rows. For the thread of the shard.
+/// Watches the shard's disk for low space and for corrupt rows. Used only on the shard's thread.
 ///
-/// - Without room the replicas pause, and go on when there is some.
-/// - Damage that another thread has found stops nothing: the other rows are good, and a majority may need them.
-/// - Damage that interrupts a replica stops all of them, since nobody knows what they hold in memory then.
-/// - In both cases [DamageRepair] has the files replaced as soon as that is safe.
+/// - When the disk is full, the replicas pause. They resume when there is free space.
+/// - When a background thread finds a corrupt row, the replicas keep running. The other rows are intact, and a
+///   majority may depend on them.
+/// - When a corrupt row interrupts a replica, all replicas stop, because their state in memory is then unknown.
+///
+/// After either kind of corruption, [DamageRepair] has the files replaced as soon as that is safe.
 final class DiskWatch {
 
     static final int TICK_MILLIS = 100;
@@ -39,10 +41,11 @@ final class DiskWatch {
     private final LastingTrouble shortage = new LastingTrouble();
     private Predicate<Request> isWrite = _ -> true;
     private @Nullable RowScrub scrub;
-    /// Set while the rows are known to be damaged.
+    /// The pending repair. It is not null while the rows are known to be corrupt.
     private @Nullable DamageRepair repair;
 
-    /// Until the replicas could write for the first time since the start.
+    /// The reason why the replicas have not been able to write since the node started, or null once they have been
+    /// able to.
     private volatile @Nullable String startObstacle = "prepares its log";
 
     DiskWatch(ShardLoop loop, Peers peers, ShardFiles files, Supplier<DamageRepair> repairs) {
@@ -53,6 +56,9 @@ final class DiskWatch {
         this.repairs = repairs;
     }
 
+    /// Starts the scrub, which reads all rows in the background to find corruption.
+    ///
+    /// @param writes tests whether a command is a write, which is rejected while the disks are full
     void begin(RowScrub reading, Predicate<Request> writes) {
         isWrite = writes;
         scrub = reading;
@@ -71,12 +77,14 @@ final class DiskWatch {
         }
     }
 
-    /// Whether an operation would write, though too few of the replicas have room. Removals may use the reserve.
+    /// Returns whether an operation must be rejected because it writes and too few replicas have disk space. Commands
+    /// that remove data may use the reserve.
     boolean refuses(GroupOperation operation, List<NodeId> members) {
         if (!states.lacksRoom(members, false)) {
             return false;
         }
-        // The reply to a sequenced operation is stored, so even its reads write.
+        // The reply of an operation with a sequence number is stored, so even a read in such an operation writes to
+        // disk.
         boolean isSequenced = operation.commands().stream().anyMatch(command -> command.is(0, Sequenced.RUN));
         return operation.commands().stream()
                 .filter(command -> !Sequenced.opens(command))
@@ -99,7 +107,8 @@ final class DiskWatch {
         }
     }
 
-    /// On any thread.
+    /// Returns the reason why the replicas have not been able to write since the node started, or null once they have
+    /// been able to. May be called from any thread.
     @Nullable
     String startObstacle() {
         return startObstacle;
@@ -116,17 +125,17 @@ final class DiskWatch {
             case NONE -> {}
             case BEGAN, LASTS ->
                 LOG.warn(
-                        "The replicas of {} namespaces pause until the disk has room: {}",
+                        "The replicas of {} namespaces are paused until the disk has free space: {}",
                         files.protocolWords(),
                         ofLog == null ? "less than a quarter of murmur.storage.reserve is left" : ofLog.getMessage());
-            case ENDED -> LOG.info("The replicas of {} namespaces have room again", files.protocolWords());
+            case ENDED -> LOG.info("The replicas of {} namespaces have disk space again", files.protocolWords());
         }
         return isFull
                 ? DiskStates.State.FULL
                 : left == Room.RESERVE ? DiskStates.State.NEARLY_FULL : DiskStates.State.FINE;
     }
 
-    /// Notes damage, and returns what repairs it.
+    /// Records that corrupt rows were found, and returns the pending repair.
     DamageRepair found(String damage) {
         if (repair == null) {
             LOG.error("Rows of {} namespaces are corrupt: {}", files.protocolWords(), damage);
@@ -138,7 +147,7 @@ final class DiskWatch {
         return repair;
     }
 
-    /// Null unless the rows are known to be damaged.
+    /// Returns the pending repair, or null if no rows are known to be corrupt.
     @Nullable
     DamageRepair repair() {
         return repair;
@@ -148,7 +157,7 @@ final class DiskWatch {
         return repair != null;
     }
 
-    /// The corrupt files were set aside, and the shard has empty ones.
+    /// Ends the repair after the corrupt files have been moved aside and the shard has opened empty ones.
     void replaced() {
         Path aside = RowFiles.asideOf(files.disk().path());
         LOG.warn("The corrupt files were moved to {}; this node fetches their rows from the other replicas", aside);
@@ -157,7 +166,7 @@ final class DiskWatch {
         scrubPage(files.stored());
     }
 
-    /// Call it when the rows are closed.
+    /// Resets the scrub. Must be called when the row store has been closed.
     void endScrub() {
         if (scrub != null) {
             scrub.reset();

@@ -17,12 +17,15 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/// What the shard offers to one replica: its rows, the log, the network and the time. For the thread of the shard.
+/// The services that the shard provides to one replica: its rows, the log, the network and the clock. The shard calls
+/// the replica through [HostedGroup], and the replica calls the shard through this class.
+///
+/// Used only on the shard's thread.
 public final class GroupHost {
 
-    /// What all replicas of a shard share.
+    /// The parts of the shard that all its replicas share.
     ///
-    /// @param copying limits how fast snapshots are copied to this node
+    /// @param copying limits the rate at which snapshots are copied to this node
     record Shared(
             ShardThread thread,
             Peers peers,
@@ -39,10 +42,12 @@ public final class GroupHost {
     private final RecentRows rows;
     private final HostedGroup group;
 
-    /// The rows that are being read from the disk. Commands ask for them again whenever any have arrived.
+    /// The rows that are being read from disk. Commands request their rows again whenever any read completes, so this
+    /// set prevents duplicate reads.
     private final Set<WantedRows> loading = new HashSet<>();
 
-    /// Whether a record was written since the last checkpoint. What was replayed may be in the log only.
+    /// Whether the replica has written a log record since the last checkpoint. It starts as true, because the records
+    /// that were replayed at startup may exist only in the log.
     private boolean isDirty = true;
 
     GroupHost(GroupId id, GroupProtocol protocol, StoredGroup stored, Shared shared) {
@@ -65,7 +70,7 @@ public final class GroupHost {
         return shared.files().settings();
     }
 
-    /// Executes commands.
+    /// Returns the engine that executes commands.
     public Engine engine() {
         return shared.engine();
     }
@@ -74,35 +79,35 @@ public final class GroupHost {
         return shared.context().surroundingsOf(id);
     }
 
-    /// A new source of random numbers.
+    /// Returns a new source of random numbers.
     public RandomGenerator random() {
         return shared.random().split();
     }
 
-    /// See [Batch#arrivedNanos].
+    /// Returns the time at which the message that is being handled reached this node.
     public long arrivedNanos() {
         return shared.batch().arrivedNanos();
     }
 
-    /// How long the last sync of the log took.
+    /// Returns the duration of the last sync of the log.
     public long lastSyncNanos() {
         return shared.batch().lastSyncNanos();
     }
 
-    /// The monotonic time, which goes on during a long command.
+    /// Returns the current monotonic time. Unlike [ShardView#now], it advances during a long command.
     public long runningNanos() {
         return shared.thread().nanos();
     }
 
     // The batch.
 
-    /// Makes sure that [HostedGroup#endBatch] is called, and returns the replica.
+    /// Returns the replica, and makes sure that [HostedGroup#endBatch] is called for it in this batch.
     public HostedGroup touch() {
         shared.batch().touched.add(this);
         return group;
     }
 
-    /// Sends a message when the batch ends, before the log is synced.
+    /// Queues a message. It is sent when the batch ends, before the log is synced.
     public void send(NodeId to, Message message) {
         if (message instanceof GroupMessage common) {
             shared.batch().send(id, to, common);
@@ -111,38 +116,38 @@ public final class GroupHost {
         }
     }
 
-    /// Sends a message to all nodes, this one included.
+    /// Queues a message for all nodes, including this node.
     public void announce(Message message) {
         shared.context().nodes().forEach(node -> send(node, message));
     }
 
-    /// Adds a record to the log. It is on the disk when [HostedGroup#synced] is called.
+    /// Adds a record to the log. The record is on disk when [HostedGroup#synced] is called.
     public void write(Consumer<BytesWriter> record) {
         isDirty = true;
         shared.batch().write(this, protocol.kind(), record);
     }
 
-    /// The number of the log record that will contain what is written now.
+    /// Returns the number of the log record that will contain the data that is written now.
     public long nextRecord() {
         return shared.files().log().last() + 1;
     }
 
-    /// The replica will write about this much more when its batch ends.
+    /// Announces that the replica will write about this number of additional bytes when its batch ends.
     public void grew(long bytes) {
         shared.batch().grew(bytes);
     }
 
-    /// Whether the batch has room for a command that has waited for the disk.
+    /// Returns whether a command that has waited for the disk may run in this batch.
     public boolean hasRoom() {
         return shared.batch().hasRoom();
     }
 
-    /// Whether the replica may write something that no message has asked for.
+    /// Returns whether the replica may start a write of its own accord, for example to delete expired keys.
     public boolean mayWrite() {
         return shared.files().mayWrite();
     }
 
-    /// Stops the node, because its disk lacks something that it has acknowledged.
+    /// Stops the node because its disk lacks data that the node has acknowledged.
     public void stopRolledBack(String message) {
         shared.thread().stopRolledBack(message);
     }
@@ -153,9 +158,9 @@ public final class GroupHost {
         return rows;
     }
 
-    /// Reads rows from the disk on another thread.
+    /// Reads rows from disk on a background thread.
     ///
-    /// @param then runs in a batch of this replica when they are in memory
+    /// @param then runs in a batch of this replica when the rows are in memory
     public void load(WantedRows wanted, Runnable then) {
         if (loading.add(wanted)) {
             RecentRows.Reading reading = rows.read(wanted);
@@ -168,32 +173,32 @@ public final class GroupHost {
         }
     }
 
-    /// Whether these rows are being read.
+    /// Returns whether these rows are being read from disk.
     public boolean isLoading(WantedRows wanted) {
         return loading.contains(wanted);
     }
 
-    /// See [RecentRows#forgetLoaded].
+    /// Releases the rows that were loaded for waiting commands. See [RecentRows#forgetLoaded].
     public void forgetLoaded(boolean keepsPages) {
         rows.forgetLoaded(keepsPages);
     }
 
-    /// Whether the last search for expired keys has probably left some.
+    /// Returns whether the last search for expired keys has probably left some of them.
     public boolean hasManyExpired() {
         return rows.hasManyEnded();
     }
 
-    /// Whether the rate limit allows another page of a snapshot.
+    /// Returns whether the rate limit allows another page of a snapshot.
     public boolean mayCopy() {
         return shared.copying().hasRoom(shared.thread().now());
     }
 
-    /// A page of a snapshot has arrived.
+    /// Counts a received page of a snapshot against the rate limit.
     public void copied(long bytes) {
         shared.copying().spend(bytes);
     }
 
-    // For the shard.
+    // Methods for the shard.
 
     HostedGroup group() {
         return group;

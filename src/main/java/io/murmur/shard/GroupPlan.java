@@ -20,13 +20,17 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Which consensus groups the namespaces of a cluster have, and where their replicas are. Immutable.
+/// Maps the namespaces of a cluster to their consensus groups, and each group to the nodes of its replicas.
+/// Immutable.
 ///
-/// A namespace that keeps its keys together has one group, a spread one has a group for each partition. Each group
-/// uses the nodes of one partition, its *home*. So the leaders of several namespaces are on different nodes.
+/// A namespace with `together = on` has one group. A spread namespace has one group for each partition. The replicas
+/// of a group are on the nodes of one partition, which is called the group's *home* partition. Namespaces with a
+/// single group get different home partitions, so that their leaders are on different nodes.
+///
+/// The *place* of a namespace is its index in [#namespaces].
 public final class GroupPlan {
 
-    /// Stands for the namespace of a group that was dropped when the protocol changed.
+    /// The placeholder for the namespace of a group that was dropped because the namespace changed its protocol.
     private static final Namespace DROPPED = Namespace.raft("(dropped)", 1, true);
 
     private final Namespaces namespaces;
@@ -35,17 +39,19 @@ public final class GroupPlan {
     private final List<NodeId> nodes;
     private final NavigableMap<GroupId, Replicas> replicas = new TreeMap<>();
 
-    /// For a cluster in which every node has replicas.
+    /// Creates the plan for a cluster in which every node has replicas.
     public GroupPlan(Namespaces namespaces, PartitionMap map) {
         this(namespaces, map, map.nodes());
     }
 
-    /// @param nodes all members of the cluster
+    /// Creates the plan for a partition map.
+    ///
+    /// @param nodes all members of the cluster, including members without replicas
     public GroupPlan(Namespaces namespaces, PartitionMap map, List<NodeId> nodes) {
         this.namespaces = namespaces;
         this.homes = map.partitions();
         this.nodes = List.copyOf(nodes);
-        // Clients of Redis Cluster are sent to the first replica in this order, so that one should lead.
+        // Redis Cluster clients are sent to the first replica in this order, so that replica should be the leader.
         List<List<NodeId>> contacts =
                 namespaces.all().stream().allMatch(Namespace::isLeaderless) ? List.of() : ContactOrder.of(map);
         for (int place = 0; place < namespaces.all().size(); place++) {
@@ -57,7 +63,7 @@ public final class GroupPlan {
         }
     }
 
-    /// The homes of the groups of a namespace.
+    /// Returns the home partitions of the groups of a namespace.
     private List<Integer> homesOf(int place) {
         return switch (namespaces.all().get(place).kind()) {
             case NamespaceKind.Leaderless _ -> List.of();
@@ -70,8 +76,10 @@ public final class GroupPlan {
         return IntStream.range(0, homes.count()).boxed().toList();
     }
 
-    /// The home of a namespace that keeps its keys together. Neighbouring partitions often have the same leader, so
-    /// homes are spread by the golden ratio, which leaves no large gap for any number of them.
+    /// Returns the home partition of a namespace with a single group.
+    ///
+    /// Neighbouring partitions often have the same leader. So the home partitions are spread by the golden ratio,
+    /// which leaves no large gap for any number of namespaces.
     private static int homeOfAll(int place, Partitions homes) {
         return (int) ((((place * 0x9E37_79B9L) & 0xFFFF_FFFFL) * homes.count()) >>> 32);
     }
@@ -80,57 +88,57 @@ public final class GroupPlan {
         return GroupId.of(namespaces.groupRangeAt(place), home, homes);
     }
 
-    /// The namespaces that the plan is for.
+    /// Returns the namespaces that this plan covers.
     public List<Namespace> namespaces() {
         return namespaces.all();
     }
 
-    /// The groups of the namespace at a place of [#namespaces], in the order of their homes.
+    /// Returns the groups of the namespace at index `place` of [#namespaces], ordered by their home partitions.
     public List<GroupId> groupsAt(int place) {
         return homesOf(place).stream().map(home -> idOf(place, home)).toList();
     }
 
-    /// Whether there are no groups.
+    /// Returns whether there are no groups.
     public boolean isEmpty() {
         return replicas.isEmpty();
     }
 
-    /// The group of a key; null if its namespace is leaderless.
+    /// Returns the group of a key, or null if the key's namespace is leaderless.
     public @Nullable GroupId groupOf(Key key) {
         int place = namespaces.placeOf(key);
         return namespaces.all().get(place).isLeaderless() ? null : idOf(place, homeOf(key, namespaces, homes));
     }
 
-    /// The partition whose nodes have a key, whatever its namespace.
+    /// Returns the partition whose nodes store a key. This works for every kind of namespace.
     public static int homeOf(Key key, Namespaces namespaces, Partitions homes) {
         int place = namespaces.placeOf(key);
         return namespaces.all().get(place).together() ? homeOfAll(place, homes) : homes.of(key);
     }
 
-    /// The homes of the groups that have all keys of their namespaces, and so keys of any slot.
+    /// Returns the home partitions of the namespaces with a single group. Such a partition stores keys of any slot.
     public SortedSet<Integer> homesOfTogether() {
         SortedSet<Integer> found = new TreeSet<>();
         replicas.keySet().stream().filter(this::isTogether).forEach(group -> found.add(homeOf(group)));
         return found;
     }
 
-    /// Whether a group has all keys of its namespace.
+    /// Returns whether a group holds all keys of its namespace.
     public boolean isTogether(GroupId group) {
         return namespaceOf(group).together();
     }
 
-    /// The namespace whose keys a group has.
+    /// Returns the namespace that a group belongs to.
     public Namespace namespaceOf(GroupId group) {
         return byGroupRange.getOrDefault(group.range(homes), DROPPED);
     }
 
-    /// The namespace of a key.
+    /// Returns the namespace of a key.
     public Namespace namespaceOf(Key key) {
         return namespaces.of(key);
     }
 
-    /// Where scripts and transactions without keys run: in the first `raft` namespace, which is `default` if that is
-    /// one. Null if there is none.
+    /// Returns the group that runs scripts and transactions without keys, or null if there is no `raft` namespace. It
+    /// is the first group of the first `raft` namespace. That namespace is `default` if `default` uses `raft`.
     public @Nullable GroupId groupWithoutKeys() {
         for (int place = 0; place < namespaces.all().size(); place++) {
             if (namespaces.all().get(place).kind() instanceof NamespaceKind.Raft) {
@@ -140,12 +148,12 @@ public final class GroupPlan {
         return null;
     }
 
-    /// The partition whose nodes have the replicas of a group.
+    /// Returns the partition whose nodes have the replicas of a group.
     public int homeOf(GroupId group) {
         return group.home(homes);
     }
 
-    /// The groups whose home is `home`.
+    /// Returns the groups whose home partition is `home`.
     public List<GroupId> at(int home) {
         return IntStream.range(0, namespaces.all().size())
                 .mapToObj(place -> idOf(place, home))
@@ -153,43 +161,44 @@ public final class GroupPlan {
                 .toList();
     }
 
-    /// Whether a node leads a group whenever it can.
+    /// Returns whether a node is the preferred leader of a group, which leads the group whenever it can.
     public boolean isPreferredLeader(NodeId node, GroupId group) {
         Replicas found = replicas.get(group);
         return found != null && found.voters().indexOf(node) == 0;
     }
 
-    /// The replicas of each group.
+    /// Returns the replicas of each group.
     public SortedMap<GroupId, Replicas> replicas() {
         return Collections.unmodifiableSortedMap(replicas);
     }
 
-    /// Whether a key must not be used at the moment, since its namespace is being added or changes its protocol.
+    /// Returns whether a key is reserved. A reserved key must not be used, because its namespace is being added or is
+    /// changing its protocol.
     public boolean isReserved(Key key) {
         return namespaces.isReserved(key);
     }
 
-    /// The name of the namespace of such keys; empty if there is none.
+    /// Returns the name of the namespace whose keys are reserved, or an empty string if there is none.
     public String reserved() {
         return namespaces.reserved();
     }
 
-    /// Whether there are such keys.
+    /// Returns whether any keys are reserved.
     public boolean hasReserved() {
         return namespaces.hasReserved();
     }
 
-    /// All nodes, also those without a replica of these groups.
+    /// Returns all nodes, including nodes without a replica of any group.
     public List<NodeId> nodes() {
         return nodes;
     }
 
-    /// Whether there are namespaces beside the default one.
+    /// Returns whether there are namespaces other than `default`.
     public boolean hasNamed() {
         return !namespaces.named().isEmpty();
     }
 
-    /// Whether some namespace has no groups.
+    /// Returns whether any namespace is leaderless, and therefore has no groups.
     public boolean hasOthers() {
         return namespaces.all().stream().anyMatch(Namespace::isLeaderless);
     }

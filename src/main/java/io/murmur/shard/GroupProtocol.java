@@ -12,51 +12,57 @@ import io.murmur.machine.NodeId;
 import io.murmur.storage.rows.StoredRows;
 import java.util.List;
 
-/// A consensus protocol as a shard runs it. The shard provides the thread, the network, the log, the rows and the way
-/// from clients to a replica; the protocol provides the replicas. For the thread of the shard, unless stated otherwise.
+/// A consensus protocol that the shard can run, such as Raft or Paxos.
+///
+/// The shard provides the thread, the network, the log, the rows and the path from clients to a replica. The protocol
+/// provides the replicas and the format of their messages. The methods are called on the shard's thread, unless their
+/// comments say otherwise.
 public interface GroupProtocol {
 
-    /// The kind of Raft. Its log records are older than kinds, see [LogRecords].
+    /// The kind of Raft. Raft's log records are stored without a kind, because their format is older. See
+    /// [LogRecords].
     int RAFT = 0;
 
-    /// The least kind of any other protocol. The greatest is 254.
+    /// The lowest kind that any other protocol may use. The highest is 254.
     int KIND_MIN = 128;
 
-    /// Marks the log records and messages of this protocol. It is stored, so it must never change. On any thread.
+    /// Returns the number that tags the log records and messages of this protocol. The number is stored on disk, so
+    /// it must never change. May be called from any thread.
     int kind();
 
-    /// Its name in the setting `protocol`, for log lines.
+    /// Returns the value of the setting `protocol` that selects this protocol. It is used in log messages.
     String word();
 
-    /// Whether this protocol runs a group. On any thread.
+    /// Returns whether this protocol runs the given group. May be called from any thread.
     boolean runs(GroupId group);
 
-    /// The checkpoint of a replica without rows. On any thread.
+    /// Returns the checkpoint of an empty replica. May be called from any thread.
     ///
-    /// @param isVoter whether the group is as new as the replica, which therefore has forgotten nothing
+    /// @param isVoter whether the replica may vote at once. This is true if the group is as new as the replica,
+    ///     because the replica then cannot have forgotten anything
     StoredRows.State blank(boolean isVoter);
 
-    /// Reads a checkpoint. On any thread.
+    /// Restores a replica from its checkpoint. May be called from any thread.
     StoredGroup restore(BytesReader checkpoint, ShardSettings settings);
 
-    /// Creates the way from the clients of this node to the replicas of a group.
+    /// Creates the object that sends the commands of this node's clients to the replicas of a group.
     default Requester requester(Caller self, List<NodeId> voters, CallerSettings settings) {
         return new GroupCaller(self, voters, settings);
     }
 
-    /// Writes a message that one replica sends to another.
+    /// Encodes a message that one replica sends to another.
     void write(Message message, BytesWriter out);
 
-    /// Reads such a message.
+    /// Decodes a message that [#write] has encoded.
     ///
-    /// @throws MalformedBytes if it is damaged or unknown
+    /// @throws MalformedBytes if the message is damaged or of an unknown type
     Message read(BytesReader in);
 
-    /// Publishes metrics and logs events. Called about once a second.
+    /// Publishes metrics and logs events. The shard calls it about once a second.
     ///
     /// @param hosted the replicas of all protocols on this node
     void report(List<HostedGroup> hosted);
 
-    /// Logs the events that are left when the shard closes.
+    /// Logs the remaining events when the shard closes.
     void close();
 }

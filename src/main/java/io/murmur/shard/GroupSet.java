@@ -5,8 +5,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Some groups of a shard, in the order in which they were added. Each message adds to such sets, so this one
-/// has a bit for each group instead of a hash table.
+/// A set of the shard's groups, in insertion order. Every message adds a group to such a set, so it uses one bit per
+/// group instead of a hash table.
 final class GroupSet {
     private final BitSet numbers = new BitSet();
     private List<GroupHost> groups = new ArrayList<>();
@@ -30,7 +30,7 @@ final class GroupSet {
         groups.forEach(action);
     }
 
-    /// Empties the set, and returns what was in it.
+    /// Empties the set, and returns the groups that it contained.
     List<GroupHost> clear() {
         List<GroupHost> taken = groups;
         groups = new ArrayList<>(2 * taken.size());

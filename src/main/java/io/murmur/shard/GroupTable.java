@@ -22,14 +22,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The groups of a shard: the replicas that this node hosts, and a caller for every group, through which the node's
-/// clients reach it. Delivers messages and ticks to them, and follows the partition map. For the thread of the shard.
+/// The table of the shard's groups. It holds the replicas that this node hosts, and a [CalledGroup] for every group
+/// of the cluster, through which this node's clients reach that group.
+///
+/// The table delivers messages and timer ticks to them. It also creates and drops them when the partition map
+/// changes. Used only on the shard's thread.
 final class GroupTable {
 
     private static final int TICK_MILLIS = 10;
 
-    /// Replicas get only one of this many ticks. Their timeouts are longer than that, and there may be many
-    /// replicas.
+    /// Replicas get only every n-th tick, where n is this number. Their timeouts are longer than that interval, and
+    /// there may be many replicas.
     private static final int REPLICA_TICKS = 4;
 
     final Audits audits;
@@ -45,23 +48,25 @@ final class GroupTable {
     private final Map<GroupId, GroupHost> hosted = new LinkedHashMap<>();
     private final Map<GroupId, CalledGroup> called = new LinkedHashMap<>();
 
-    /// The groups in whose moves this node has caught up, each with the epoch in which it did.
+    /// For each moving group in which this node has caught up, the epoch in which it caught up.
     private final Map<GroupId, Long> caughtUp = new ConcurrentHashMap<>();
 
-    /// Tells a replica of the last recovery, also one that is created later.
+    /// Notifies a replica of the last recovery. It is kept so that replicas that are created later are notified too.
     private Consumer<HostedGroup> recovery = _ -> {};
 
-    /// Callers and audits that are waiting for something.
+    /// The callers, the audits and the transaction coordinator, for as long as they need ticks.
     private final Set<Ticking> ticking = new LinkedHashSet<>();
 
-    /// Replicas that have done something since their last tick.
+    /// The replicas that have been active since their last tick.
     private final GroupSet active = new GroupSet();
 
     private boolean isTickDue;
     private long ticks;
 
+    /// Creates the table, with a caller for every group. [#startFound] starts the replicas.
+    ///
     /// @param start the start number of this process, see [Caller]
-    /// @param isDamaged whether the rows are known to be corrupt
+    /// @param isDamaged tests whether the rows are known to be corrupt
     GroupTable(
             ShardSupplies supplies,
             GroupHost.Shared shared,
@@ -90,16 +95,17 @@ final class GroupTable {
         return hosted;
     }
 
-    /// Starts the replicas that were found in the files. A group may have been dropped while those were opened.
+    /// Starts the replicas that were found on disk. It skips any group that was dropped while the files were being
+    /// opened.
     void startFound() {
         SortedMap<GroupId, StoredGroup> found = shared.files().takeFound();
         found.keySet().retainAll(peers.groups());
         found.forEach(this::start);
     }
 
-    /// Starts a replica whose blank checkpoint is on the disk.
+    /// Starts a new replica whose blank checkpoint is on disk.
     void startBlank(GroupId group, StoredRows.State blank) {
-        // The cache may have rows of an earlier replica.
+        // The cache may still hold rows of an earlier replica of this group.
         shared.files().cache().clear();
         start(group, protocols.restore(group, blank, shared.files().settings())).touch();
     }
@@ -111,7 +117,7 @@ final class GroupTable {
         return host;
     }
 
-    /// Drops all replicas. To the other nodes this is as if the process had ended.
+    /// Drops all replicas from memory. For the other nodes, the effect is the same as if this process had exited.
     void stopReplicas() {
         hosted.clear();
         active.clear();
@@ -124,7 +130,7 @@ final class GroupTable {
 
     // The partition map.
 
-    /// The partition map has changed.
+    /// Applies a new partition map.
     ///
     /// @param hasLostData see [NodeDisk]
     void follow(SortedMap<GroupId, Replicas> next, boolean hasLostData) {
@@ -155,7 +161,7 @@ final class GroupTable {
         }
     }
 
-    /// Creates, informs or drops the replica of a group on this node.
+    /// Creates, updates or drops this node's replica of a group, as `replicas` requires.
     void updateReplica(GroupId group, Replicas replicas, boolean hasLostData) {
         GroupHost host = hosted.get(group);
         if (!replicas.has(supplies.self())) {
@@ -167,7 +173,7 @@ final class GroupTable {
         }
     }
 
-    /// Forgets a group whose namespace has changed its protocol. Open requests end with their timeout.
+    /// Drops a group whose namespace has changed its protocol. Its pending requests end when they time out.
     private void drop(GroupId group) {
         dropReplica(group);
         Objects.requireNonNull(called.remove(group)).drop();
@@ -182,7 +188,8 @@ final class GroupTable {
         }
     }
 
-    /// Asks whether the move of a group may go to its next stage.
+    /// Checks whether this node's replica of a moving group is ready for the next stage of the move. [#hasCaughtUp]
+    /// returns the result.
     void catchUp(GroupId group) {
         GroupHost host = hosted.get(group);
         if (host != null && peers.takesPart() && host.touch().hasCaughtUp()) {
@@ -190,12 +197,12 @@ final class GroupTable {
         }
     }
 
-    /// On any thread.
+    /// Returns whether [#catchUp] has found the replica ready in the given epoch. May be called from any thread.
     boolean hasCaughtUp(GroupId group, long epoch) {
         return Long.valueOf(epoch).equals(caughtUp.get(group));
     }
 
-    /// Tells all replicas of a recovery, now and when they are created.
+    /// Notifies all replicas of a recovery, including replicas that are created later.
     void followRecovery(Consumer<HostedGroup> telling) {
         recovery = telling;
         hosted.values().forEach(host -> telling.accept(host.touch()));
@@ -203,7 +210,7 @@ final class GroupTable {
 
     // Messages and time.
 
-    /// Null if the group does not exist any more.
+    /// Returns the caller for a group, or null if the group no longer exists.
     @Nullable
     CalledGroup called(GroupId group) {
         return called.get(group);
@@ -220,6 +227,7 @@ final class GroupTable {
         }
     }
 
+    /// Delivers a message to the caller, the audits, the transaction coordinator or the replica that it is meant for.
     void deliver(Arrivals.Addressed one) {
         switch (one.message()) {
             case GroupMessage.ToCaller reply -> {
@@ -255,10 +263,13 @@ final class GroupTable {
         active.add(host);
     }
 
-    /// Has expired keys deleted. A leader that has none now, but will have some before the next call, deletes those
-    /// on time. Others wait for that call, so that keys which expire all the time share their log entries.
+    /// Makes the replicas delete their expired keys.
     ///
-    /// @param periodMillis until the next call
+    /// If a leader has no expired keys now but a key expires before the next call, this method schedules that
+    /// deletion for the exact time. In all other cases a replica waits for the next call, so that keys which expire
+    /// continuously share their log entries.
+    ///
+    /// @param periodMillis the time until the next call
     void expire(int periodMillis) {
         long nowMillis = shared.thread().now().wallMillis();
         for (GroupHost host : hosted.values()) {
@@ -278,12 +289,12 @@ final class GroupTable {
         }
     }
 
-    /// Gives ticks to a caller or to the audits for as long as they need them.
+    /// Sends ticks to `waiting` for as long as it needs them.
     void keepTicking(Ticking waiting) {
         ticking.add(waiting);
     }
 
-    /// Schedules a tick if anything is waiting. An idle shard has none.
+    /// Schedules the next tick if anything needs one. An idle shard gets no ticks.
     void tickLater() {
         if (!(ticking.isEmpty() && active.isEmpty()) && !isTickDue) {
             isTickDue = true;

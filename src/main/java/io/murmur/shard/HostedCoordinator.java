@@ -16,16 +16,18 @@ import java.util.ArrayDeque;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
-/// The coordinator of transactions across groups on the shard. For the thread of the shard.
+/// Runs this node's [Coordinator] of transactions across groups on the shard. Used only on the shard's thread.
 ///
-/// Its requests take the way of those of clients. Their replies wait in a queue, so that neither the coordinator nor a
-/// caller is entered twice.
+/// The coordinator's requests take the same path as the requests of clients. All replies therefore pass through this
+/// class, which passes each one either to the coordinator or to the clients. Replies for the coordinator are queued
+/// first, so that neither the coordinator nor a caller is called reentrantly.
 final class HostedCoordinator implements CoordinatorHost, ShardClients, Ticking {
 
-    /// Stands for the decisions of this node in the log and among the checkpoints. No group has this number.
+    /// The pseudo group id under which this node's commit decisions are stored in the log and in checkpoints. No real
+    /// group has this number.
     static final GroupId DECISIONS = new GroupId(Integer.MAX_VALUE);
 
-    /// The kind of their log records, see [GroupProtocol#kind].
+    /// The kind of the log records of commit decisions. See [GroupProtocol#kind].
     static final int KIND = 255;
 
     private final ShardSupplies supplies;
@@ -53,15 +55,15 @@ final class HostedCoordinator implements CoordinatorHost, ShardClients, Ticking 
                 counts);
     }
 
-    /// Returns the coordinator, and gives it ticks for as long as it needs them.
+    /// Returns the coordinator, and makes sure that it gets ticks for as long as it needs them.
     Coordinator touch() {
         groups.keepTicking(this);
         return coordinator;
     }
 
-    /// Passes on the replies that have arrived.
+    /// Passes the queued replies to the coordinator.
     ///
-    /// @return whether there were any
+    /// @return whether any replies were queued
     boolean proceed() {
         boolean hadAny = !replies.isEmpty();
         for (Runnable reply = replies.poll(); reply != null; reply = replies.poll()) {
@@ -98,7 +100,7 @@ final class HostedCoordinator implements CoordinatorHost, ShardClients, Ticking 
         return coordinator.isAwaited(id);
     }
 
-    // What the coordinator does.
+    // Calls from the coordinator.
 
     @Override
     public void answer(long id, Reply reply, Served served) {

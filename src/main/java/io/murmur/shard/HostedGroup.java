@@ -9,96 +9,107 @@ import io.murmur.machine.NodeId;
 import io.murmur.storage.rows.StoredRows;
 import java.util.Set;
 
-/// The replica of a group on this node, as the shard sees it. It acts through its [GroupHost]. For the thread of the
-/// shard.
+/// The replica of a group on this node, as the shard sees it. Each protocol implements this interface. The replica
+/// reaches the log, its rows and the network through its [GroupHost].
+///
+/// In a batch, the shard calls [#receive] for each message, and then [#endBatch]. If the replica has written to the
+/// log, [#appended] and [#synced] follow. All methods are called on the shard's thread.
 public interface HostedGroup {
 
     // Batches.
 
-    /// Takes a message of its protocol, or a [GroupMessage] such as a client's command.
+    /// Handles a message of the replica's protocol, or a [GroupMessage] such as a client's command.
     void receive(NodeId from, Message message);
 
-    /// Writes and sends what the messages of this batch have changed.
+    /// Writes the records and sends the messages that result from this batch.
     void endBatch();
 
-    /// The records that it has written so far are in the log.
+    /// Notifies the replica that the records it has written so far are being appended to the log.
     void appended();
 
-    /// The records up to the last [#appended] are on the disk.
+    /// Notifies the replica that its records up to the last call of [#appended] are on disk.
     void synced();
 
-    /// Whether it is waiting for something, and so needs [#tick]. An idle group costs nothing.
+    /// Returns whether the replica is waiting for something, and therefore needs calls of [#tick]. An idle replica
+    /// gets no ticks.
     boolean needsTicks();
 
     void tick();
 
-    /// Deletes keys that have expired.
+    /// Deletes the keys that have expired.
     void expire();
 
     // Checkpoints.
 
-    /// Whether it needs a checkpoint that is flushed at once, as after a snapshot transfer.
+    /// Returns whether the replica needs a checkpoint that is flushed immediately, for example after a snapshot
+    /// transfer.
     boolean needsFlush();
 
-    /// Returns the state that belongs to its rows as they are now.
+    /// Begins a checkpoint, and returns the protocol state that matches the replica's current rows.
     StoredRows.State beginCheckpoint();
 
-    /// That state and those rows are written.
+    /// Notifies the replica that the state and the rows of the checkpoint have been written.
     void endCheckpoint();
 
-    /// The first record of the log that it still needs when the last checkpoint is on the disk.
+    /// Returns the first log record that the replica still needs once its last checkpoint is on disk.
     ///
-    /// @param synced the last record that is on the disk
+    /// @param synced the last log record that is on disk
     long neededFrom(long synced);
 
-    /// Writes what it needs of the log again, if that fits into `bytesMax`, so that old records can be released.
+    /// Appends the log entries that the replica still needs to the log again, so that their old records can be
+    /// released. Does nothing if the entries are larger than `bytesMax`.
     void rewrite(long bytesMax);
 
     // Moves and recovery.
 
-    /// The partition map has changed, and this node still has a replica.
+    /// Applies a new partition map in which this node still has a replica of the group.
     void follow(Replicas replicas);
 
-    /// This node has no replica any more. Work that is under way must not be finished.
+    /// Notifies the replica that the partition map has removed it from this node. The replica must abandon any work
+    /// in progress.
     void leave();
 
-    /// Whether a move may go to its next stage. If that is not known yet, it asks the other replicas.
+    /// Returns whether the move of this group may advance to its next stage. If the replica does not know yet, it
+    /// asks the other replicas.
     boolean hasCaughtUp();
 
-    /// Whether it has recovered from any loss of data.
+    /// Returns whether the replica can vote, which means that it has recovered from any loss of data.
     boolean isVoter();
 
-    /// Whether it has learned what it missed while the node was down.
+    /// Returns whether the replica has received what it missed while the node was down.
     boolean isUpToDate();
 
-    /// Asks for what it has missed. Called ten times a second while a majority is reachable, until it is up to date.
+    /// Asks the other replicas for what this replica has missed. The shard calls it ten times a second while a
+    /// majority is reachable, until the replica is up to date.
     ///
-    /// @param ticks counts those calls
-    /// @param stalled what the previous call has returned
-    /// @return for how many calls the group has been unable to serve
+    /// @param ticks a counter that grows by one between two such calls
+    /// @param stalled the result of the previous call
+    /// @return the number of consecutive calls for which the group has been unable to serve
     int catchUp(Replicas replicas, long ticks, int stalled);
 
-    /// Whether it comes from a backup, and is the only replica of its group.
+    /// Returns whether the replica was restored from a backup and is the only replica of its group.
     boolean isSoleAndRestored(Replicas replicas);
 
-    /// An operator has declared all data lost but that of these nodes.
+    /// Starts a recovery, in which an operator has declared the data of all nodes lost except that of the nodes in
+    /// `left`.
     void recover(Set<NodeId> left);
 
-    /// That recovery has filled this node.
+    /// Notifies the replica that the recovery with the surviving nodes `left` has filled this node.
     void recovered(Set<NodeId> left);
 
-    // For operators.
+    // Reports for operators.
 
-    /// How far it is, for comparisons of replicas.
+    /// Returns the replica's log position, condition and leader, which an audit compares with those of other
+    /// replicas.
     GroupMessage.Standing standing();
 
-    /// How its rows are read for a report.
+    /// Returns the decoder that a report uses to read the replica's rows.
     default RowSummaries.Contents contents(Rows rows) {
         return RowSummaries.plain(rows);
     }
 
     boolean isLeader();
 
-    /// The time of its newest write, committed or not; 0 if there is none.
+    /// Returns the time of the replica's newest write, committed or not, or 0 if there is none.
     long newestMillis();
 }

@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/// Creates the replicas that the partition map gives to a shard, and deletes the rows of those that it takes away. For
-/// the thread of the shard.
+/// Creates and deletes replicas on disk when the partition map changes. For a new replica it writes a blank
+/// checkpoint, and for a removed replica it deletes the rows. Used only on the shard's thread.
 ///
-/// Both are written to the disk in the background, behind any checkpoint. A replica takes part when its
-/// blank state is there.
+/// Both operations run in the background, after any checkpoint that is in progress. A new replica starts only when
+/// its blank checkpoint is on disk.
 final class Hosting {
 
     private final ShardThread thread;
@@ -22,9 +22,10 @@ final class Hosting {
     private final ShardFiles.Owner owner;
     private final Executor background;
 
-    /// What is to be written for each group: its blank state, or null.
+    /// The pending change for each group: the blank checkpoint of a new replica, or null to delete the replica.
     private SortedMap<GroupId, StoredRows.@Nullable State> due = new TreeMap<>();
 
+    /// The changes that are being written in the background.
     private SortedMap<GroupId, StoredRows.@Nullable State> writing = new TreeMap<>();
 
     Hosting(ShardThread thread, ShardFiles files, ShardFiles.Owner owner, Executor background) {
@@ -34,7 +35,7 @@ final class Hosting {
         this.background = background;
     }
 
-    /// The shard is to have a replica that it lacks.
+    /// Schedules the creation of a replica that the shard does not have.
     void add(GroupId group, StoredRows.State blank) {
         boolean isOnItsWay = due.containsKey(group) ? due.get(group) != null : writing.get(group) != null;
         if (!isOnItsWay) {
@@ -42,16 +43,17 @@ final class Hosting {
         }
     }
 
-    /// The shard is to have no replica.
+    /// Schedules the deletion of a replica, or cancels its creation.
     ///
-    /// @param hasRows whether it has had one until now
+    /// @param hasRows whether the shard has had a running replica of the group until now
     void drop(GroupId group, boolean hasRows) {
         if (hasRows || due.get(group) != null || writing.get(group) != null) {
             due.put(group, null);
         }
     }
 
-    /// Begins to write, if there is something to. Call it when the log has all records that were made.
+    /// Starts writing the pending changes, if there are any. Must be called only when all records that the replicas
+    /// have written are in the log.
     void write(StoredRows stored, long nextRecord) {
         if (due.isEmpty() || !writing.isEmpty() || files.room() == Room.NONE || !files.uses(stored)) {
             return;

@@ -3,11 +3,11 @@ package io.murmur.shard;
 import io.murmur.log.Log;
 import io.murmur.storage.rows.StoredRows;
 
-/// How many records a node has synced to its log. Other nodes remember this number, and so notice a disk that was
-/// rolled back. Read on any thread, written on that of the shard.
+/// Counts the records that this node has synced to its log. Other nodes remember the count, which lets them detect a
+/// disk that was rolled back. It is written on the shard's thread, and may be read from any thread.
 ///
-/// Files that replace damaged ones begin a new log. Their rows store how many records came before, so the number does
-/// not fall.
+/// When corrupt files are replaced, a new log begins. The new row store then records how many records the earlier
+/// logs had, so the count never decreases.
 public final class LogProgress {
 
     private final long opened;
@@ -19,17 +19,17 @@ public final class LogProgress {
         this.opened = synced;
     }
 
-    /// The number when this process opened the files.
+    /// Returns the count at the time when this process opened the files.
     public long opened() {
         return opened;
     }
 
-    /// The number now.
+    /// Returns the current count.
     public long synced() {
         return synced;
     }
 
-    /// The shard uses these files from now on.
+    /// Continues counting in the files that the shard has just opened.
     void continueIn(StoredRows rows, Log log) {
         earlier = rows.earlierRecords();
         noteSynced(log.last());

@@ -6,21 +6,22 @@ import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.raft.RaftFormat;
 import java.util.function.Consumer;
 
-/// The format of a record in the log of a shard: the records of any number of groups, one after the other.
+/// Encodes and decodes a record of the shard's log. One log record is a sequence of records of any number of groups:
 ///
-/// | protocol | bytes |
+/// | protocol | encoding |
 /// |---|---|
-/// | Raft | group, then a record of `RaftFormat`, whose first byte is below 128 |
-/// | any other | group, its [kind][GroupProtocol#kind] of 128 or more, a length, the record |
+/// | Raft | the group, then a record of `RaftFormat`, whose first byte is below 128 |
+/// | any other | the group, the [kind][GroupProtocol#kind] (128 or more), a length, then the record |
 ///
-/// So logs that were written before there were kinds need no migration.
+/// Raft records have no kind, so logs from releases that had only Raft need no migration.
 final class LogRecords {
 
-    /// Takes the records of groups.
+    /// Receives the records of the individual groups.
     @FunctionalInterface
     interface Receiver {
 
-        /// Returns whether it has read the record. If not, it must have read nothing.
+        /// Reads or skips one record, and returns whether it has read the record. To skip a record, it must read no
+        /// bytes.
         boolean take(GroupId group, int kind, BytesReader record);
     }
 

@@ -10,16 +10,18 @@ import io.murmur.machine.NodeId;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Collects the messages of a batch in one frame for each node. A message is written as its group, its kind and its
-/// content. The kind is that of its [protocol][GroupProtocol#kind], or 1 for a [GroupMessage].
+/// Collects the outgoing messages of a batch in one frame for each node.
+///
+/// A message is encoded as its group, its kind and its content. The kind is that of the message's
+/// [protocol][GroupProtocol#kind], or 1 for a [GroupMessage].
 final class Outgoing {
 
     private static final int OF_GROUP = 1;
-    /// A frame of this size takes no further message. Longer ones would be offered to the other node first, and be
-    /// overtaken.
+    /// A frame above this size is sent before another message is added. A much longer frame would first have to be
+    /// offered to the other node as a large transfer, and later frames would overtake it.
     private static final int FRAME_BYTES = 64 << 10;
 
-    /// Takes the messages of a frame.
+    /// Receives the messages of a frame.
     @FunctionalInterface
     interface Receiver {
         void receive(GroupId group, Message message);

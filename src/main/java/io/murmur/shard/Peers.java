@@ -13,7 +13,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The nodes and groups of the cluster, and what this node hears of them. For the thread of the shard.
+/// The shard's view of the cluster: the nodes, the replicas of each group, and which nodes are reachable, busy or
+/// short of disk space. Used only on the shard's thread.
 final class Peers implements ShardView {
 
     final Detours links;
@@ -36,13 +37,13 @@ final class Peers implements ShardView {
         this.busy = new BusyNodes(supplies.self(), this::nodes, links, thread.now());
     }
 
-    /// The partition map has changed.
+    /// Applies a new partition map.
     void follow(SortedMap<GroupId, Replicas> next) {
         groups = next;
         links.follow(nodes());
     }
 
-    /// A frame has arrived.
+    /// Records that a frame has arrived from a node.
     void heard(NodeId node) {
         heard.put(node, thread.nanos());
     }
@@ -52,7 +53,7 @@ final class Peers implements ShardView {
         return heard.getOrDefault(node, beganNanos);
     }
 
-    /// The replicas of each group. The map does not change.
+    /// Returns the replicas of each group. The returned map never changes.
     SortedMap<GroupId, Replicas> replicas() {
         return groups;
     }
@@ -61,7 +62,7 @@ final class Peers implements ShardView {
         return Objects.requireNonNull(groups.get(group));
     }
 
-    /// All nodes of the cluster.
+    /// Returns all nodes of the cluster.
     Set<NodeId> nodes() {
         Set<NodeId> nodes = new TreeSet<>(supplies.context().nodes());
         groups.values().forEach(one -> nodes.addAll(one.all()));
@@ -99,7 +100,7 @@ final class Peers implements ShardView {
         return disks.of(node).takesPart();
     }
 
-    /// Whether the replicas of this node take messages.
+    /// Returns whether this node's replicas are handling messages. They do not while the disk is full or damaged.
     boolean takesPart() {
         return takesPart(self());
     }

@@ -11,14 +11,14 @@ import io.murmur.storage.rows.StoredRows;
 import java.util.List;
 import java.util.Set;
 
-/// The protocols of a shard. Thread-safe.
+/// The consensus protocols that a shard runs. Thread-safe.
 record Protocols(List<GroupProtocol> all) {
 
     Protocols {
         all = List.copyOf(all);
     }
 
-    /// The protocol that runs a group.
+    /// Returns the protocol that runs a group.
     GroupProtocol of(GroupId group) {
         for (GroupProtocol protocol : all) {
             if (protocol.runs(group)) {
@@ -28,7 +28,8 @@ record Protocols(List<GroupProtocol> all) {
         throw new InvariantViolation("no protocol runs group " + group);
     }
 
-    /// Names the protocols of some groups, such as "raft and paxos". Without groups it names the first protocol.
+    /// Returns the names of the protocols of the given groups, such as "raft and paxos". If there are no groups, it
+    /// returns the name of the first protocol.
     String wordsOf(Set<GroupId> groups) {
         List<String> words = all.stream()
                 .filter(protocol -> groups.stream().anyMatch(protocol::runs))
@@ -37,24 +38,24 @@ record Protocols(List<GroupProtocol> all) {
         return words.isEmpty() ? all.getFirst().word() : String.join(" and ", words);
     }
 
-    /// The protocol of a message.
+    /// Returns the protocol whose messages have the given kind.
     ///
-    /// @throws MalformedBytes if this version has none of that kind
+    /// @throws MalformedBytes if this version has no such protocol
     GroupProtocol ofKind(int kind) {
         for (GroupProtocol protocol : all) {
             if (protocol.kind() == kind) {
                 return protocol;
             }
         }
-        throw new MalformedBytes("no message between groups is of kind " + kind);
+        throw new MalformedBytes("a message between replicas has the unknown kind " + kind);
     }
 
-    /// The checkpoint of a replica without rows. It votes at once only if the group is as new as the replica.
+    /// Returns the checkpoint of an empty replica. The replica may vote at once only if its group is new too.
     StoredRows.State blank(GroupId group, NodeId self, Replicas replicas, boolean hasForgottenNothing) {
         return of(group).blank(hasForgottenNothing && replicas.voters().contains(self));
     }
 
-    /// The replica that has such a checkpoint.
+    /// Restores a replica from a checkpoint that [#blank] has returned.
     StoredGroup restore(GroupId group, StoredRows.State blank, ShardSettings settings) {
         BytesWriter out = new BytesWriter(64);
         blank.writeTo(out);

@@ -23,16 +23,21 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The rows of a group: those that have changed lately in memory, over those in RocksDB. For one thread.
+/// The rows of one group. Recently changed rows are held in memory, and override the rows in RocksDB. Not
+/// thread-safe.
+///
+/// A change first goes to `changed`. A checkpoint moves all of these changes to `writing`, and drops them from memory
+/// when RocksDB has them. The shard's [RowCache] additionally keeps small rows that were read recently.
 final class RecentRows implements Rows {
 
-    /// With so many ended rows the next ones are looked for soon.
+    /// If a search finds at least this number of expired rows, the next search follows soon.
     private static final int MANY_ENDED = 50;
 
-    /// Longer than the time between two regular rounds of expiry.
+    /// The age at which an expired field is overdue. It is longer than the interval between two regular searches.
     private static final long OVERDUE_MILLIS = 1_500;
 
-    /// Overlapping listings must not keep all pages in memory. One that loses its pages reads them again.
+    /// The limit for loaded pages, so that overlapping listings do not keep all pages in memory. A listing whose
+    /// pages were dropped reads them again.
     private static final int LOADED_PAGES_MAX = 32;
 
     private static final int DELETED_KEYS_MAX = 4_000;
@@ -41,20 +46,21 @@ final class RecentRows implements Rows {
     private final StoredRows stored;
     private final RowCache cache;
     private ChangedRows changed = new ChangedRows();
-    /// What is being written to RocksDB.
+    /// The changes that the running checkpoint is writing to RocksDB.
     private ChangedRows writing = new ChangedRows();
-    /// Pages that were read for a command or a snapshot that will ask for them again.
+    /// The pages that were read from disk for a command or a snapshot, which will request them again.
     private final Map<WantedRows, List<KeyedRow>> loadedPages = new HashMap<>();
-    /// The same for single rows, which are in RocksDB's cache.
+    /// The keys whose rows were read from disk for a command. The rows themselves are in RocksDB's cache.
     private final Set<Key> loadedKeys = new HashSet<>();
-    /// How often changes have gone from memory to RocksDB. A page that was read before that may lack them.
+    /// The number of completed checkpoints. A page that was read before a checkpoint ended may lack the changes of
+    /// that checkpoint.
     private int checkpoints;
-    /// No row ends earlier.
+    /// A lower bound for the expiry times of all rows.
     private ExpiryMark quietUntil = ExpiryMark.at(0);
 
     private boolean hasManyEnded;
-    /// Keys that were deleted since [#endedBy] found expired ones. Its next call drops their expiry entries without
-    /// reading RocksDB. Null if it found none.
+    /// The keys that were deleted since [#endedBy] last found expired keys, or null if it found none. The next call
+    /// drops their entries from the expiry index without reading RocksDB.
     private @Nullable Set<Key> deletedSinceExpiry;
 
     RecentRows(GroupId group, StoredRows stored, RowCache cache) {
@@ -63,19 +69,19 @@ final class RecentRows implements Rows {
         this.stored = stored;
     }
 
-    /// Whether anything has changed since [#beginCheckpoint].
+    /// Returns whether any row has changed since the last call of [#beginCheckpoint].
     boolean hasChanged() {
         return !changed.all().isEmpty();
     }
 
-    /// The changes to write. Nobody changes them any more.
+    /// Returns the changes that the checkpoint must write. Later changes go to a new map.
     Map<Key, @Nullable Row> beginCheckpoint() {
         writing = changed;
         changed = new ChangedRows();
         return writing.all();
     }
 
-    /// They are written.
+    /// Drops the changes of the checkpoint from memory, because RocksDB has them.
     void endCheckpoint() {
         writing = new ChangedRows();
         checkpoints++;
@@ -99,14 +105,15 @@ final class RecentRows implements Rows {
 
     @Override
     public @Nullable Row findInMemory(Key key) {
-        // The cache has no row that has changed since.
+        // The cache never holds an outdated row, so it can be checked first.
         Row row = cache.find(group, key);
         if (row != null) {
             return row;
         } else if (isRecent(key)) {
             return recent(key);
         }
-        // A row that was loaded a moment ago may have left RocksDB's cache. Then it is read here, not over and over.
+        // A row that was just loaded may already have left RocksDB's cache. Read it here, or it could be loaded
+        // forever.
         row = loadedKeys.contains(key) ? stored.find(group, key) : stored.findCached(group, key);
         if (row != null) {
             cache.add(group, key, row);
@@ -114,12 +121,12 @@ final class RecentRows implements Rows {
         return row;
     }
 
-    /// Reads rows on a thread that may wait for the disk. Those of single keys go to the cache only.
+    /// A read that runs on a thread that may wait for the disk. The read of a single key only fills RocksDB's cache.
     final class Reading implements Runnable {
 
         private final WantedRows wanted;
         private final int checkpointsBefore = checkpoints;
-        /// Null until it was read, and if that failed.
+        /// The rows that were read. It is null before the read and after a failed read.
         private volatile @Nullable List<KeyedRow> found;
 
         private Reading(WantedRows wanted) {
@@ -132,7 +139,7 @@ final class RecentRows implements Rows {
         }
     }
 
-    /// Brings the row of a key into the cache. On a thread that may wait for the disk.
+    /// Loads the row of a key into RocksDB's cache. Must be called on a thread that may wait for the disk.
     void load(Key key) {
         stored.load(group, WantedRows.of(key));
     }
@@ -141,8 +148,11 @@ final class RecentRows implements Rows {
         return new Reading(wanted);
     }
 
-    /// Rows were read, or could not be. A page that failed is read again here, and fails for all to see: taken for
-    /// an empty one, which is the last, it would have another replica delete its rows.
+    /// Stores the result of a background read.
+    ///
+    /// If the read of a page has failed, this method reads the page again, so that the failure is thrown on the
+    /// shard's thread. A failed page must not be treated as empty: an empty page marks the end of the rows, so
+    /// another replica would delete its remaining rows.
     void loaded(Reading reading) {
         WantedRows wanted = reading.wanted;
         if (!wanted.isPage()) {
@@ -153,9 +163,9 @@ final class RecentRows implements Rows {
         }
     }
 
-    /// All commands whose rows were loaded have run again.
+    /// Releases the loaded rows after all commands that waited for them have run again.
     ///
-    /// @param keepsPages whether a command waits for a further page, and will need the earlier ones again
+    /// @param keepsPages whether a command is waiting for a further page, and will then need the earlier pages again
     void forgetLoaded(boolean keepsPages) {
         loadedKeys.clear();
         if (!keepsPages || loadedPages.size() > LOADED_PAGES_MAX) {
@@ -212,7 +222,7 @@ final class RecentRows implements Rows {
                 Row row = one.getValue();
                 long end = row == null ? Item.NEVER : row.item().dueAt();
                 next = Math.min(next, end);
-                // A row that is being written may have been deleted since.
+                // A row that the checkpoint is writing may have been deleted since.
                 if (end <= wallMillis && ended.size() < limit && Objects.equals(row, recent(one.getKey()))) {
                     ended.add(one.getKey());
                 }
@@ -233,7 +243,8 @@ final class RecentRows implements Rows {
         return ended;
     }
 
-    /// A round removes a limited number of fields. Those that earlier rounds have left are a mass expiry.
+    /// Returns whether any of the rows has a field that expired before `overdueMillis`. One search removes only a
+    /// limited number of fields, so fields that earlier searches have left indicate a mass expiry.
     private boolean hasOverdueFields(List<Key> ended, long overdueMillis) {
         return quietUntil.millis() <= overdueMillis
                 && ended.stream()
@@ -241,17 +252,19 @@ final class RecentRows implements Rows {
                         .anyMatch(row -> row != null && row.item().fields().first() <= overdueMillis);
     }
 
-    /// No row expires before this time.
+    /// Returns a time before which no row expires.
     long nextExpiryMillis() {
         return quietUntil.millis();
     }
 
-    /// Whether the last [#endedBy] has probably left some.
+    /// Returns whether the last call of [#endedBy] has probably left some expired rows.
     boolean hasManyEnded() {
         return hasManyEnded;
     }
 
-    /// @param willBeDeleted false at a follower, which only asks whether any key has expired
+    /// Checks an entry of the expiry index against the current row of its key.
+    ///
+    /// @param willBeDeleted false on a follower, which only checks whether any key has expired
     private StoredRows.End judge(Key key, long end, boolean willBeDeleted) {
         Row row = find(key);
         if (row == null || row.item().dueAt() != end) {
@@ -261,7 +274,7 @@ final class RecentRows implements Rows {
             return StoredRows.End.CHANGING;
         }
         if (willBeDeleted) {
-            // The leader reads the row again when it deletes the key.
+            // Cache the row, because the leader reads it again when it deletes the key.
             cache.add(group, key, row);
         }
         return StoredRows.End.DUE;
@@ -286,7 +299,7 @@ final class RecentRows implements Rows {
     private List<KeyedRow> after(WantedRows first, Function<WantedRows, List<KeyedRow>> storedRows) {
         TreeMap<Key, Row> found = new TreeMap<>();
         WantedRows wanted = first;
-        // Where all rows of a page were deleted lately, the next one is looked at.
+        // If all rows of a stored page were deleted recently, continue with the next page.
         while (wanted != null && found.isEmpty()) {
             List<KeyedRow> page = storedRows.apply(wanted);
             Key end = page.isEmpty() ? null : page.getLast().key();
@@ -307,7 +320,7 @@ final class RecentRows implements Rows {
         return frozen;
     }
 
-    /// A page of rows for another thread, see [DetachedPage].
+    /// Returns a page of rows that a background thread can read. See [DetachedPage].
     DetachedPage detach(@Nullable Key key, int limit) {
         return new DetachedPage(group, stored, key, limit)
                 .with(writing.sorted())
@@ -327,7 +340,7 @@ final class RecentRows implements Rows {
         return page;
     }
 
-    /// Lays the changes up to a key over a page of stored rows.
+    /// Applies the in-memory changes up to the key `end` to a page of stored rows.
     private static void lay(
             NavigableMap<Key, @Nullable Row> changes, WantedRows page, @Nullable Key end, Map<Key, Row> rows) {
         Key from = page.key();

@@ -3,7 +3,7 @@ package io.murmur.shard;
 import io.murmur.resp.Request;
 import java.util.List;
 
-/// The commands that are still executed when disks are down to their reserve, since they free space.
+/// The commands that free disk space. They are still executed when the disks have only their reserve left.
 final class Removals {
 
     private static final List<String> NAMES = List.of("""

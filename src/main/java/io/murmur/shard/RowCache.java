@@ -10,29 +10,34 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Small rows that were read lately, of all groups of a shard. For one thread.
+/// An off-heap cache of small, recently read rows, shared by all groups of a shard. Not thread-safe.
 ///
-/// RocksDB takes several microseconds for a row even from its own cache, which is most of what a read costs a leader.
-/// Rows are written one behind the other into a ring outside the heap, so the oldest ones are overwritten, and the
-/// garbage collector need not look at them. A table says where they are; each key has a few possible places in it.
+/// RocksDB needs several microseconds for a row even if the row is in its own cache, and that is most of the cost of
+/// a read at the leader.
+///
+/// Entries are appended to a ring buffer, so new entries overwrite the oldest ones. The buffer is outside the heap,
+/// so the garbage collector never scans it. A set-associative index stores the position of each entry: each key can
+/// be in one of a few slots of that index.
 final class RowCache {
 
     private static final int ENTRY_BYTES_MAX = 2 << 10;
     private static final int PLACES_PER_KEY = 8;
-    /// The ring has so many bytes for each place of the table.
+    /// The index has one slot for this number of bytes in the ring buffer.
     private static final int BYTES_PER_PLACE = 64;
-    /// A place has the first bits of the key's hash, and below them how much was written before its entry.
+    /// The bits of a slot that hold the position of its entry, which is the number of bytes written before that
+    /// entry. The bits above them hold the highest bits of the key's hash.
     private static final long POSITION_MASK = (1L << 48) - 1;
 
     private final int capacity;
     private final BytesWriter entry = new BytesWriter(ENTRY_BYTES_MAX);
     private final byte[] copy = new byte[ENTRY_BYTES_MAX];
-    /// Reads the entry that [#search] has copied last.
+    /// A reader of the entry that [#search] has copied last.
     private BytesReader found = new BytesReader(copy);
-    /// Both take memory from the first row on.
+    /// The ring buffer. It and the index get their full size only when the first row is cached.
     private ByteBuffer ring = ByteBuffer.allocate(0);
     private long[] places = new long[PLACES_PER_KEY];
-    /// Begins behind one round, so that a place with 0 counts as overwritten.
+    /// The position at which the next entry is written. It starts above the capacity, so that a slot with the value 0
+    /// counts as overwritten.
     private long written;
 
     RowCache(long bytes) {
@@ -40,7 +45,7 @@ final class RowCache {
         this.written = capacity + 1L;
     }
 
-    /// The first of the places of a key.
+    /// Returns the first of the slots that a key can be in.
     private int placeOf(GroupId group, Key key) {
         return PLACES_PER_KEY * Math.floorMod((int) key.hash() + group.number(), places.length / PLACES_PER_KEY);
     }
@@ -57,7 +62,8 @@ final class RowCache {
         return (int) (positionAt(place) % capacity);
     }
 
-    /// The place of a key; -1 if it has none. Afterwards [#found] stands at its row.
+    /// Returns the slot of a key, or -1 if the key is not cached. After a hit, [#found] is positioned at the key's
+    /// row.
     private int search(GroupId group, Key key) {
         int first = placeOf(group, key);
         for (int place = first; place < first + PLACES_PER_KEY; place++) {
@@ -83,19 +89,19 @@ final class RowCache {
         return new Row(Item.readFrom(found), index);
     }
 
-    /// Forgets all rows.
+    /// Removes all rows.
     void clear() {
         Arrays.fill(places, 0);
     }
 
-    /// Keeps the current row of a key, unless it is large.
+    /// Caches the current row of a key, unless the row is large.
     void add(GroupId group, Key key, Row row) {
         keep(search(group, key), group, key, row);
     }
 
-    /// A row has changed. If it was read lately it will be read again, so its new state is kept.
+    /// Updates the row of a key, if the key is cached. A row that was read recently will probably be read again.
     ///
-    /// @param row null if it was deleted
+    /// @param row the new row, or null if the row was deleted
     void replace(GroupId group, Key key, @Nullable Row row) {
         int place = search(group, key);
         if (place >= 0 && row != null) {
@@ -105,9 +111,11 @@ final class RowCache {
         }
     }
 
-    /// @param place of the key's earlier row; -1 if there is none
+    /// Stores a row, or only removes the old row if the new row is too large.
+    ///
+    /// @param place the slot of the key's old row, or -1 if there is none
     private void keep(int place, GroupId group, Key key, Row row) {
-        // The weight of an item has room for what stands beside it here.
+        // The weight of an item includes enough overhead for the other fields of the entry.
         boolean fits = key.length() + row.item().weight() <= ENTRY_BYTES_MAX;
         if (fits) {
             row.item()
@@ -117,7 +125,7 @@ final class RowCache {
                             .varint(row.index()));
         }
         if (fits && place >= 0 && entry.size() <= ring.getShort(offsetAt(place))) {
-            // A row that changes again and again must not push others out of the ring.
+            // Overwrite in place, so that a frequently changed row does not push other rows out of the buffer.
             ring.put(offsetAt(place) + Short.BYTES, entry.buffer(), 0, entry.size());
             return;
         }

@@ -34,8 +34,14 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the consensus groups of a node on one thread. This class connects the parts, which the package describes, and
-/// is their interface to the node. Its methods run on the thread of the shard, unless stated otherwise.
+/// Runs all Raft and Paxos groups of a node on one thread. This class creates and connects the parts of the shard,
+/// and is the only entry point for the rest of the node.
+///
+/// A client's command arrives through [#call], and a frame from another node through [#receive]. Both only queue
+/// messages. [BatchLoop] then delivers the messages to the groups, sends the groups' messages and syncs the log. The
+/// reply to a command goes to [ShardClients].
+///
+/// The methods must be called on the shard's thread, unless their comments say otherwise.
 public final class Shard implements AutoCloseable {
 
     private static final int EXPIRE_MILLIS = 1_000;
@@ -56,9 +62,10 @@ public final class Shard implements AutoCloseable {
     /// The start number of this process, see [Caller].
     private final long start;
 
-    /// Opens the groups on a disk, with everything that was synced there. On any thread.
+    /// Opens the files of the shard, and recovers all groups with everything that was synced. May be called from any
+    /// thread.
     ///
-    /// @throws IOException when the log or the rows cannot be read, or lack something that was there
+    /// @throws IOException if the log or the rows cannot be read, or if data is missing from them
     public Shard(ShardDisk place, ShardSettings settings, ShardSupplies supplies) throws IOException {
         Connections connections = new Connections();
         this.supplies = supplies;
@@ -67,7 +74,8 @@ public final class Shard implements AutoCloseable {
         this.protocols = new Protocols(supplies.protocols().apply(peers));
         this.batch = new Batch(thread, peers, settings.log());
         this.files = new ShardFiles(place, settings, supplies, thread, peers, batch, protocols, connections);
-        // A disk that was lost or rolled back has forgotten earlier starts, but leaders remember their commands.
+        // Leaders remember the commands of earlier processes, so the start number must grow. It is at least the wall
+        // time, because a disk that was lost or rolled back has forgotten the earlier start numbers.
         this.start = files.stored().nextStart(thread.now().wallMillis());
         peers.links.begin(start);
         this.disk = new DiskWatch(
@@ -119,7 +127,10 @@ public final class Shard implements AutoCloseable {
 
     // Clients and other nodes.
 
-    /// Sends a request of a client to a group. The reply goes to [ShardClients].
+    /// Sends a client's request to a group. The reply goes to [ShardClients].
+    ///
+    /// The request goes to the group's caller, which sends it to the leader or proposer. Only a request with keys in
+    /// several groups goes to the transaction coordinator instead.
     public void call(GroupId group, GroupRequest request, int timeoutMillis) {
         if (request.operation() instanceof CrossGroup across) {
             if (across.groups().stream().allMatch(one -> admits(one, request))) {
@@ -130,9 +141,10 @@ public final class Shard implements AutoCloseable {
         }
     }
 
-    /// Whether a group can take a request. If not, the client is told why.
+    /// Returns whether a group can accept a request. If it cannot, this method also reports the failure to the
+    /// client.
     private boolean admits(GroupId group, GroupRequest request) {
-        // A group is gone if its namespace has changed its protocol since the command was read.
+        // The group is missing if its namespace has changed its protocol since the command was read.
         CalledGroup called = groups.called(group);
         if (called != null && disk.refuses(request.operation(), called.voters())) {
             supplies.clients().answered(request.id(), ShardClients.DISK_FULL, new Served(supplies.self(), 0));
@@ -144,19 +156,20 @@ public final class Shard implements AutoCloseable {
         return true;
     }
 
-    /// What the coordinator of this node has done and heard. On any thread.
+    /// Returns the counters of this node's transaction coordinator. May be called from any thread.
     public CommitCounts commitCounts() {
         return commitCounts;
     }
 
-    /// See [Coordinator#resolve].
+    /// Ends the blocked transactions of the given coordinator, at an operator's request. See [Coordinator#resolve].
     public void resolve(NodeId coordinator, Consumer<Map<TransactionId, Resolution>> then) {
         thread.run(() -> groups.transactions.touch().resolve(coordinator, then));
     }
 
-    /// Takes a frame that the shard of another node has sent with [ShardLinks].
+    /// Handles a frame that the shard of another node has sent through [ShardLinks].
     public void receive(NodeId from, byte[] frame) {
         peers.heard(from);
+        // A one-byte frame has no messages. It says that the sender is busy, or reports the state of its disk.
         if (frame.length == 1) {
             thread.run(() -> {
                 peers.disks.receive(from, frame[0], thread.now());
@@ -177,7 +190,7 @@ public final class Shard implements AutoCloseable {
                     (group, message) -> messages.add(new Arrivals.Addressed(
                             from, group, message, messages.isEmpty() ? frame.length : 0, nanos)));
         } catch (MalformedBytes damaged) {
-            // As if it had been lost on the way.
+            // Treat a damaged frame as lost.
             return;
         }
         thread.run(() -> messages.forEach(batch.arrived::add));
@@ -185,9 +198,9 @@ public final class Shard implements AutoCloseable {
 
     // Moves, starts and recovery.
 
-    /// The partition map has changed.
+    /// Applies a new partition map.
     ///
-    /// @param changed for replicas that are created from now on
+    /// @param changed the settings for replicas that are created from now on
     /// @param hasLostData see [NodeDisk]
     public void follow(SortedMap<GroupId, Replicas> next, ShardSettings changed, boolean hasLostData) {
         thread.run(() -> {
@@ -197,17 +210,19 @@ public final class Shard implements AutoCloseable {
         });
     }
 
-    /// Asks whether the moves of these groups may go to their next stage. [#hasCaughtUp] tells a moment later.
+    /// Checks whether the moves of these groups may advance to their next stage. [#hasCaughtUp] returns the result
+    /// shortly afterwards.
     public void catchUp(List<GroupId> moving) {
         thread.run(() -> moving.forEach(groups::catchUp));
     }
 
-    /// Whether this node has caught up in a group within an epoch. On any thread.
+    /// Returns whether this node's replica of a moving group has caught up in the given epoch. May be called from any
+    /// thread.
     public boolean hasCaughtUp(GroupId group, long epoch) {
         return groups.hasCaughtUp(group, epoch);
     }
 
-    /// Makes the replicas ask for what they have missed, see [CatchUp].
+    /// Makes the replicas ask for what they have missed while the node was down. See [CatchUp].
     public void catchUpAfterStart() {
         afterStart.noteVoters();
         if (files.settings().safeguards().has(Safeguard.RELEASE_IDLE_LOG)) {
@@ -215,22 +230,24 @@ public final class Shard implements AutoCloseable {
         }
     }
 
-    /// How far the replicas have caught up since the start. On any thread.
+    /// Returns the progress of the replicas in catching up since the node started. May be called from any thread.
     public CatchUp afterStart() {
         return afterStart;
     }
 
-    /// An operator has declared all data lost but that of these nodes.
+    /// Starts a recovery, in which an operator has declared the data of all nodes lost except that of the nodes in
+    /// `left`.
     public void recover(Set<NodeId> left) {
         thread.run(() -> groups.followRecovery(group -> group.recover(left)));
     }
 
-    /// The recovery that has left these nodes has filled this one.
+    /// Notifies the replicas that the recovery with the surviving nodes `left` has filled this node.
     public void recovered(Set<NodeId> left) {
         thread.run(() -> groups.followRecovery(group -> group.recovered(left)));
     }
 
-    /// Lets restored replicas serve that are the only ones of their groups, since no other replica can hold more.
+    /// Lets each replica serve that was restored from a backup and is the only replica of its group. This is safe
+    /// because no other replica can have newer data.
     public void recoverSoleReplicas() {
         thread.run(() -> groups.hosted().values().stream()
                 .filter(host -> host.group().isSoleAndRestored(peers.replicasOf(host.id())))
@@ -239,9 +256,9 @@ public final class Shard implements AutoCloseable {
 
     // The disk.
 
-    /// Begins to scrub the rows, and to watch how much room the disk has.
+    /// Starts checking the rows for corruption, and watching the free disk space.
     ///
-    /// @param isWrite which commands are refused while disks are full
+    /// @param isWrite tests whether a command is a write, which is rejected while the disks are full
     public void watchDisk(RowScrub scrub, Supplier<Room> room, Predicate<Request> isWrite) {
         thread.run(() -> {
             files.watchRoom(room);
@@ -249,37 +266,38 @@ public final class Shard implements AutoCloseable {
         });
     }
 
-    /// See [StoredRows#reclaim]. On any thread.
+    /// Runs one step of a compaction that frees disk space. See [StoredRows#reclaim]. May be called from any thread.
     public boolean reclaim(LongPredicate fits) throws IOException {
         return files.stored().reclaim(fits);
     }
 
-    /// See [StoredRows#hasManyDeletions]. On any thread.
+    /// Returns whether many rows have been deleted. See [StoredRows#hasManyDeletions]. May be called from any thread.
     public boolean hasManyDeletions() {
         return files.stored().hasManyDeletions();
     }
 
-    /// How much of the log is on the disk. On any thread.
+    /// Returns the count of the log records that are on disk. May be called from any thread.
     public LogProgress progress() {
         return files.progress();
     }
 
-    /// On any thread.
+    /// Returns the statistics for operators. May be called from any thread.
     public ShardStatistics statistics() {
         return files.statistics();
     }
 
-    /// What keeps the replicas from writing after [#watchDisk]; null once they could. On any thread.
+    /// Returns the reason why the replicas have not been able to write since [#watchDisk] was called, or null once
+    /// they have been able to. May be called from any thread.
     public @Nullable String startObstacle() {
         return disk.startObstacle();
     }
 
-    /// Whether it handles no message until the disk has caught up.
+    /// Returns whether message handling is paused until the disk has caught up.
     public boolean isWaitingForRoom() {
         return batches.isWaitingForRoom();
     }
 
-    /// Begins to compare replicas, or to ask them about a key.
+    /// Starts an audit, which compares replicas or asks them about a key.
     public void audit(Consumer<Audits> order) {
         thread.run(() -> {
             order.accept(groups.audits);
@@ -296,20 +314,21 @@ public final class Shard implements AutoCloseable {
         peers.disks.announce(DiskStates.State.DAMAGED, thread.now());
     }
 
-    /// Sets corrupt files aside, and continues with learners that fetch all rows.
+    /// Moves the corrupt files aside, and continues with empty replicas. These replicas are learners until they have
+    /// fetched all rows.
     private void replaceFiles() {
         stopReplicas();
         files.replace(start, () -> {
             groups.startFound();
             groups.transactions.touch().continueWith(files.decisions());
-            // The map may have changed in the meantime.
+            // The partition map may have changed while the files were being replaced.
             peers.replicas().forEach((group, replicas) -> groups.updateReplica(group, replicas, true));
             afterStart.noteVoters();
             disk.replaced();
         });
     }
 
-    /// Closes the files. What clients were told is on the disk; nothing else has to be.
+    /// Closes the files. No final checkpoint is needed, because every acknowledged write is already on disk.
     @Override
     public void close() throws IOException {
         thread.close();
@@ -321,7 +340,7 @@ public final class Shard implements AutoCloseable {
         }
     }
 
-    /// The calls from the parts that are created first to those that are created later.
+    /// The callbacks through which the parts that are created first reach the parts that are created later.
     private final class Connections implements ShardThread.Listener, ShardFiles.Owner {
 
         @Override
@@ -334,7 +353,8 @@ public final class Shard implements AutoCloseable {
             batches.open();
         }
 
-        /// Stops the node, unless the cause is corruption that other nodes can repair.
+        /// Stops the node, unless the cause is corruption that can be repaired from other nodes. In that case only
+        /// the replicas stop.
         @Override
         public void interrupted(String message, Exception cause) {
             String damage = RowFiles.damageIn(cause);
@@ -344,7 +364,8 @@ public final class Shard implements AutoCloseable {
                 stopReplicas();
             } else {
                 thread.fail("rows of " + files.protocolWords()
-                        + " namespaces are corrupt, and have too few other replicas. Restore a backup: " + damage);
+                        + " namespaces are corrupt, and too few other replicas exist to repair them. Restore a backup: "
+                        + damage);
             }
         }
 

@@ -3,19 +3,20 @@ package io.murmur.shard;
 import io.murmur.consensus.group.Served;
 import io.murmur.resp.Reply;
 
-/// Takes the answers to what [Shard#call] was given.
+/// Receives the outcome of each request that was passed to [Shard#call].
 public interface ShardClients {
-    /// The answer to a write that was not sent for lack of room.
-    Reply DISK_FULL = new Reply.Failure("DISKFULL", "too few replicas of the key have room for a write; not executed");
+    /// The reply to a write that was not sent because too few replicas have disk space.
+    Reply DISK_FULL =
+    new Reply.Failure("DISKFULL", "too few replicas of the key have disk space for a write; not executed");
 
     void answered(long id, Reply reply, Served served);
 
-    /// There was no answer in time.
+    /// Reports that a request has ended without a reply, because it timed out or no majority was reachable.
     ///
-    /// @param mayHaveRun whether the commands may take effect, now or later
+    /// @param mayHaveRun whether the commands may have taken effect or may still take effect
     void gaveUp(long id, boolean mayHaveRun);
 
-    /// Whether the client of a blocking command is still there.
+    /// Returns whether the client of a blocking command is still waiting.
     default boolean isAwaited(long id) {
         return true;
     }

@@ -7,16 +7,18 @@ import io.murmur.engine.keyspace.Surroundings;
 import io.murmur.machine.NodeId;
 import java.util.List;
 
-/// What the commands of a shard need of the rest of their node. Called on the thread of the shard.
+/// The services that commands on the shard need from the rest of the node. The methods are called on the shard's
+/// thread.
 public interface ShardContext {
-    /// Adds scripts to the engine.
+    /// Returns the extension that adds scripts to the engine.
     Engine.Extension extension();
 
+    /// Returns the environment in which the commands of a group run.
     Surroundings surroundingsOf(GroupId group);
 
-    /// All nodes, since each may have subscribers.
+    /// Returns all nodes of the cluster. Published messages go to all of them, because any node may have subscribers.
     List<NodeId> nodes();
 
-    /// Tells the subscribers of this node.
+    /// Delivers a published message or a keyspace event to this node's subscribers.
     void deliver(Notice notice);
 }

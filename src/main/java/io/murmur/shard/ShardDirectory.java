@@ -9,10 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// The files of a shard in a real directory.
+/// The files of a shard in a directory of the real file system.
 public record ShardDirectory(Path path) implements ShardDisk {
 
-    /// The directory of the log.
+    /// Returns the directory of the log.
     public Path log() {
         return path.resolve("log");
     }

@@ -7,23 +7,25 @@ import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// Where a shard keeps its log and its rows. The simulator has one in memory.
+/// The storage for a shard's log and rows. A node uses [ShardDirectory], and the simulator has an implementation in
+/// memory.
 public interface ShardDisk {
 
-    /// The directory, for messages.
+    /// Returns the directory of the files, for use in messages.
     Path path();
 
-    /// Opens the rows, and creates them if there are none.
+    /// Opens the row store, and creates it if it does not exist.
     StoredRows openRows(long cacheBytes, long bufferBytes) throws IOException;
 
     boolean hasLog();
 
-    /// See [Log#open].
+    /// Opens the log and replays its records. See [Log#open].
     Log openLog(LogSettings settings, long known, Log.Reader reader, Log.Listener listener) throws IOException;
 
-    /// Moves the closed files to [RowFiles#asideOf] their directory, durably.
+    /// Moves the files, which must be closed, to the directory [RowFiles#asideOf]. The move is durable when this
+    /// method returns.
     void setAside() throws IOException;
 
-    /// Whether files that were set aside are still there.
+    /// Returns whether files that [#setAside] has moved still exist.
     boolean hasSetAside();
 }

@@ -18,19 +18,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
-/// The log and the rows of a shard: appends and syncs, checkpoints, reads in the background, and the replacement of
-/// corrupt files. For the thread of the shard, unless stated otherwise.
+/// Owns the shard's log and row store. It appends and syncs log records, starts checkpoints, reads rows in the
+/// background, and replaces corrupt files.
+///
+/// The methods must be called on the shard's thread, unless their comments say otherwise.
 final class ShardFiles {
 
-    /// The replicas on this node, whose rows and records these are.
+    /// The part of the shard that runs the replicas whose data is in these files.
     interface Owner {
 
         Collection<GroupHost> hosted();
 
-        /// The blank checkpoint of a new replica is on the disk.
+        /// Reports that the blank checkpoint of a new replica is on disk.
         void created(GroupId group, StoredRows.State blank);
 
-        /// Rows could not be read, since they are corrupt.
+        /// Reports that a background read has found corrupt rows.
         void damaged(String damage);
     }
 
@@ -45,7 +47,7 @@ final class ShardFiles {
     private ShardSettings settings;
     private Supplier<Room> room = () -> Room.ENOUGH;
 
-    /// Not complete while corrupt files are being replaced.
+    /// The open files. The future is incomplete while corrupt files are being replaced.
     private CompletableFuture<StoredShard> opened;
 
     private volatile StoredRows stored;
@@ -56,16 +58,17 @@ final class ShardFiles {
     private Checkpointer checkpointer;
     private Hosting hosting;
 
-    /// False while files are being opened, and after the replicas were stopped because of corrupt rows.
+    /// Whether replicas may use the files. It is false while files are being opened, and after the replicas were
+    /// stopped because of corrupt rows.
     private boolean isInUse;
 
-    // The record that is being synced.
+    // The size of the record that is being synced, and the time at which its write began.
     private long syncingBytes;
     private long syncingSinceNanos;
 
-    /// Opens the files, with everything that was synced there.
+    /// Opens the files, and recovers everything that was synced to them.
     ///
-    /// @throws IOException when the log or the rows cannot be read, or lack something that was there
+    /// @throws IOException if the log or the rows cannot be read, or if data is missing from them
     ShardFiles(
             ShardDisk disk,
             ShardSettings settings,
@@ -117,7 +120,7 @@ final class ShardFiles {
         isInUse = true;
     }
 
-    /// Hands over the replicas that were found in the files.
+    /// Returns the replicas that were found in the files, and drops this object's references to them.
     SortedMap<GroupId, StoredGroup> takeFound() {
         SortedMap<GroupId, StoredGroup> found = opened.join().groups;
         SortedMap<GroupId, StoredGroup> taken = new TreeMap<>(found);
@@ -138,7 +141,7 @@ final class ShardFiles {
         settings = changed;
     }
 
-    /// On any thread.
+    /// Returns the row store. May be called from any thread.
     StoredRows stored() {
         return stored;
     }
@@ -159,12 +162,12 @@ final class ShardFiles {
         return hosting;
     }
 
-    /// On any thread.
+    /// Returns the statistics for operators. May be called from any thread.
     ShardStatistics statistics() {
         return statistics;
     }
 
-    /// On any thread.
+    /// Returns the count of the log records that are on disk. May be called from any thread.
     LogProgress progress() {
         return progress;
     }
@@ -173,12 +176,13 @@ final class ShardFiles {
         return isInUse;
     }
 
-    /// Whether replicas still work on these rows.
+    /// Returns whether the replicas still use this row store. Background work checks this when it completes, because
+    /// the files may have been closed or replaced in the meantime.
     boolean uses(StoredRows rows) {
         return !thread.isClosed() && isInUse && rows.equals(stored);
     }
 
-    // Room.
+    // Disk space.
 
     void watchRoom(Supplier<Room> left) {
         room = left;
@@ -188,16 +192,17 @@ final class ShardFiles {
         return room.get();
     }
 
-    /// Whether the log has room for a record, and checkpoints keep up with the changes.
+    /// Returns whether the log has space for a record, and the checkpoints are keeping up with the changes.
     boolean hasRoom() {
         return log.hasRoom() && !checkpointer.isFull();
     }
 
-    /// Whether a replica may write something that no message has asked for.
+    /// Returns whether a replica may start a write of its own accord, for example to delete expired keys.
     boolean mayWrite() {
         return peers.takesPart() && log.hasRoom() && batch.isShort();
     }
 
+    /// Returns whether the disk has space for a second copy of the rows and for a new log.
     boolean hasRoomForCopy() {
         LogSettings ofLog = settings.log();
         return room() == Room.ENOUGH && ofLog.hasRoomFor().test(stored.fileBytes() + 2 * ofLog.segmentBytes());
@@ -205,7 +210,7 @@ final class ShardFiles {
 
     // Writing.
 
-    /// Appends the record of the batch to the log, and syncs it.
+    /// Appends the record of the batch to the log, and syncs the log.
     void append() {
         if (!isInUse) {
             return;
@@ -224,7 +229,8 @@ final class ShardFiles {
         }
     }
 
-    /// Records that are written while the files are opened are counted by [#use].
+    /// Notifies the replicas and the commit decisions that their records are on disk. A sync while the files are
+    /// being opened is ignored here, and [#use] counts its records.
     private void noteSynced(long number) {
         if (isInUse) {
             supplies.syncs().synced(batch.writing.size(), syncingBytes, thread.nanos() - syncingSinceNanos);
@@ -234,12 +240,13 @@ final class ShardFiles {
         }
     }
 
-    /// Rows of about this size are about to change without a record.
+    /// Records that rows of about this size are going to change without a log record.
     void noteChanged(long bytes) {
         checkpointer.noteChanged(bytes);
     }
 
-    /// Begins the writes that are due. Call it when the log has all records that were made.
+    /// Starts the background writes that are due. Must be called only when all records that the replicas have written
+    /// are in the log.
     void writeInBackground() {
         hosting.write(stored, log.last() + 1);
         checkpointer.beginIfMuch();
@@ -251,9 +258,9 @@ final class ShardFiles {
 
     // Reading.
 
-    /// Reads from the disk on another thread.
+    /// Reads from disk on a background thread.
     ///
-    /// @param then runs on the thread of the shard afterwards, also if the read has failed
+    /// @param then runs on the shard's thread afterwards, even if the read has failed
     void read(Runnable reading, Runnable then) {
         StoredRows rows = stored;
         readAside(() -> {
@@ -269,7 +276,7 @@ final class ShardFiles {
         });
     }
 
-    /// Reads on another thread, and reports corrupt rows that it meets.
+    /// Runs a read on a background thread, and reports any corrupt rows that the read finds.
     void readAside(Runnable reading) {
         StoredRows rows = stored;
         supplies.readers().execute(() -> {
@@ -290,12 +297,12 @@ final class ShardFiles {
 
     // Corrupt files.
 
-    /// Nothing more is written to these files.
+    /// Stops all further writes to these files.
     void stop() {
         isInUse = false;
     }
 
-    /// Sets the stopped files aside, and opens empty ones whose replicas are learners.
+    /// Moves the stopped files aside, and opens empty files. The replicas in the new files are learners.
     ///
     /// @param start the start number of this process
     /// @param then runs when the new files are in use
@@ -334,7 +341,7 @@ final class ShardFiles {
         }
     }
 
-    /// The protocols whose namespaces are in these files, for log lines.
+    /// Returns the names of the protocols whose namespaces are in these files, for log messages.
     String protocolWords() {
         return protocols.wordsOf(peers.groups());
     }

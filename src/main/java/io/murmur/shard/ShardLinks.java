@@ -2,12 +2,13 @@ package io.murmur.shard;
 
 import io.murmur.machine.NodeId;
 
-/// The way to the other nodes. What is sent may be lost, late, or come twice.
+/// The network between the shards of different nodes. A frame may be lost, delayed or duplicated.
 public interface ShardLinks {
 
-    /// Sends a frame, which the shard of that node takes with [Shard#receive].
+    /// Sends a frame. The shard of the other node receives it in [Shard#receive].
     void send(NodeId to, byte[] frame);
 
-    /// Whether a node was heard from lately. This node is reachable if it may take part at all.
+    /// Returns whether a node has been heard from recently. This node itself is reachable if it is allowed to take
+    /// part in the cluster.
     boolean isReachable(NodeId node);
 }

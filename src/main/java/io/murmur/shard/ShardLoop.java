@@ -4,16 +4,17 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/// The thread of a shard and its monotonic clock. The simulator has its own.
+/// The event loop and the monotonic clock of a shard. The simulator has its own implementation.
 public interface ShardLoop extends Executor {
 
-    /// Runs a task on the thread after some time. An event loop reads its sockets before that, even if the time is 0.
+    /// Runs a task on the shard's thread after a delay. An event loop reads its sockets before it runs the task, even
+    /// if the delay is 0.
     void schedule(Runnable task, long millis);
 
-    /// The monotonic time. On any thread.
+    /// Returns the monotonic time. May be called from any thread.
     long nanos();
 
-    /// A real thread.
+    /// Returns a loop that runs on a real thread and uses the system clock.
     static ShardLoop of(ScheduledExecutorService thread) {
         return new ShardLoop() {
             @Override

@@ -5,18 +5,18 @@ import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.log.LogSettings;
 import io.murmur.machine.Safeguards;
 
-/// Settings of a shard.
+/// The settings of a shard.
 ///
-/// @param valueBytesMax how long a string may be that is read or written whole
-/// @param changeBytesMax how much one command or transaction may change
-/// @param runMillisMax how long it may run
-/// @param checkpointMillis how often changed rows are written to RocksDB
-/// @param dirtyBytesMax with so much in the log they are written at once; with twice as much nothing more is
-///     taken until they are
-/// @param cacheBytes memory for rows that were read: for [RowCache] and for RocksDB
-/// @param bufferBytes memory for rows that are written. When half of it is used they go to the disk, and the log
-///     forgets them
-/// @param copyBytesPerSecond how fast the rows of groups that move to this node are fetched
+/// @param valueBytesMax the maximum size of a string that is read or written as a whole
+/// @param changeBytesMax the maximum number of bytes that one command or transaction may change
+/// @param runMillisMax the maximum time that one command or transaction may run
+/// @param checkpointMillis the interval at which changed rows are written to RocksDB
+/// @param dirtyBytesMax the size of logged changes at which a checkpoint starts immediately. At twice this size, the
+///     shard handles no more messages until the checkpoint has ended
+/// @param cacheBytes the memory for caching rows, which [RowCache] and RocksDB share
+/// @param bufferBytes the memory for RocksDB's write buffers. When half of it is used, the rows are flushed to disk
+///     and their log records are released
+/// @param copyBytesPerSecond the rate limit for fetching the rows of groups that move to this node
 public record ShardSettings(
         RaftSettings raft,
         CallerSettings caller,
@@ -30,8 +30,9 @@ public record ShardSettings(
         long bufferBytes,
         long copyBytesPerSecond) {
 
-    /// The part of `cacheBytes` for [RowCache], where a row costs far less than in RocksDB's cache. The JVM allows
-    /// only as much direct memory as heap, and connections need some.
+    /// Returns the part of `cacheBytes` that [RowCache] gets, where a row costs far less than in RocksDB's cache. It
+    /// is at most a quarter of the heap size, because the JVM allows only as much direct memory as heap, and
+    /// connections need some.
     long rowCacheBytes() {
         return Math.min(cacheBytes / 4 * 3, Runtime.getRuntime().maxMemory() / 4);
     }

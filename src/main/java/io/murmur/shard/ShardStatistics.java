@@ -13,23 +13,25 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
-/// What operators are shown of the groups of a node. Read on any thread, refreshed on that of the shard.
+/// Statistics about the groups on this node, for operators. They are refreshed on the shard's thread, and may be read
+/// from any thread.
 ///
-/// Nobody knows whether a `SET` replaces a key, so keys are not counted as they come and go: to look each of them
-/// up would cost several times what it costs to write them. Instead rows are counted now and then, all of them if
-/// there are few, and else enough for an estimate.
+/// The number of keys is not updated with each write. A `SET` does not know whether it replaces a key, and looking
+/// the key up would cost several times as much as writing it. Instead, a background task counts the rows
+/// periodically. It counts all rows if there are few, and otherwise counts a sample and estimates the total.
 public final class ShardStatistics {
 
-    /// So many are counted for each database in all groups together. Then an estimate is wrong by less than 1 % as
-    /// a rule.
+    /// The maximum number of rows that are counted for each database, in all groups together. With a sample of this
+    /// size, the error of an estimate is usually below 1 %.
     private static final int ROWS_MAX = 20_000;
     private static final int ROWS_MIN = 100;
-    /// How much is read for that, if values are large.
+    /// The maximum number of bytes that one count reads. It matters if values are large.
     private static final long BYTES_MAX = 128L << 20;
-    /// The time between two counts is so much longer than the last one took.
+    /// The pause between two counts, as a multiple of the duration of the last count.
     private static final int PAUSE = 500;
 
-    /// A single slow count, as after a start, must not leave an old number for minutes.
+    /// The longest pause, so that one slow count, for example after a start, does not leave an outdated number for
+    /// minutes.
     private static final long PAUSE_NANOS_MAX = 20_000_000_000L;
 
     private final StoredRows stored;
@@ -41,7 +43,7 @@ public final class ShardStatistics {
     private volatile Map<GroupId, NodeId> leaders = Map.of();
     private volatile long newestMillis;
 
-    // For the thread of the shard, unless the rows are being counted.
+    // The following fields belong to the background task while it counts, and otherwise to the shard's thread.
     private volatile boolean isCounting;
     private long countedWrites;
     private long dueNanos;
@@ -54,32 +56,32 @@ public final class ShardStatistics {
         this.dueNanos = nanos.getAsLong();
     }
 
-    /// About how many keys each group has that has a replica here.
+    /// Returns the approximate number of keys in each group that has a replica on this node.
     public SortedMap<GroupId, Long> keys() {
         return keys;
     }
 
-    /// About how much the rows take.
+    /// Returns the approximate size of the rows in bytes.
     public long bytes() {
         return stored.bytes();
     }
 
-    /// How many groups lack rows here, which are fetched from their leaders.
+    /// Returns the number of replicas on this node that lack rows and are fetching them.
     public int fetching() {
         return fetching;
     }
 
-    /// The groups whose replica here takes itself for the leader.
+    /// Returns the groups whose replica on this node considers itself the leader.
     public List<GroupId> led() {
         return led;
     }
 
-    /// The leader of each group, as far as the replica here knows one.
+    /// Returns the leader of each group, if the replica on this node knows one.
     public Map<GroupId, NodeId> leaders() {
         return leaders;
     }
 
-    /// The time of the newest write that is here, committed or not; 0 if there is none.
+    /// Returns the time of the newest write on this node, committed or not, or 0 if there is none.
     public long newestMillis() {
         return newestMillis;
     }

@@ -10,16 +10,17 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/// What a shard works with.
+/// The dependencies of a [Shard], which the node or the simulator provides.
 ///
-/// @param groups the replicas of each group at the start. This node need not have one
+/// @param groups the replicas of each group at startup, including groups without a replica on this node
 /// @param protocols creates the protocols that run the groups
-/// @param disk a node that has lost data takes part again when it has fetched all rows
-/// @param background writes rows to the disk
-/// @param readers read rows from the disk
-/// @param wallMillis the time of most clocks of the cluster
-/// @param fatal stops the node with a message, since its disk cannot be relied on
-/// @param rolledBack stops the node with a message, since its disk lacks entries that it has acknowledged
+/// @param disk the history of the data directory. A node that has lost data takes part again when it has fetched all
+///     rows
+/// @param background the executor that writes rows to disk
+/// @param readers the executor that reads rows from disk
+/// @param wallMillis the wall time that most clocks of the cluster agree on
+/// @param fatal stops the node with a message, because its disk is no longer reliable
+/// @param rolledBack stops the node with a message, because its disk lacks entries that the node has acknowledged
 public record ShardSupplies(
         NodeId self,
         SortedMap<GroupId, Replicas> groups,
@@ -40,7 +41,7 @@ public record ShardSupplies(
     @FunctionalInterface
     public interface SyncMeter {
 
-        /// One record with the changes of some groups was written and synced.
+        /// Records that one log record, with the changes of `groups` groups, was written and synced.
         void synced(int groups, long bytes, long nanos);
     }
 }

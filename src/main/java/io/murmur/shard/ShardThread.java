@@ -2,18 +2,19 @@ package io.murmur.shard;
 
 import io.murmur.machine.Now;
 
-/// Runs work on the thread of a shard, keeps its time, and stops it after a failure.
+/// Runs tasks on the shard's thread. It reads the clock before each task, and opens a batch after it. It also reports
+/// failures, and runs no more tasks after a fatal one.
 final class ShardThread {
 
-    /// The rest of the shard.
+    /// The callbacks to the rest of the shard.
     interface Listener {
 
         void timeRead(Now now);
 
-        /// Work has run, which may have left something to send or to write.
+        /// Reports that a task has run. The task may have queued messages or log records.
         void worked();
 
-        /// Work has failed, so the state of the replicas in memory is unknown.
+        /// Reports that a task has failed, so that the state of the replicas in memory is unknown.
         void interrupted(String message, Exception cause);
     }
 
@@ -30,7 +31,7 @@ final class ShardThread {
         this.now = currentTime();
     }
 
-    /// The time at which the current work began.
+    /// Returns the time at which the current task began.
     Now now() {
         return now;
     }
@@ -39,7 +40,7 @@ final class ShardThread {
         return new Now(loop.nanos(), supplies.wallMillis().getAsLong());
     }
 
-    /// The monotonic time, which goes on during a long command.
+    /// Returns the current monotonic time. Unlike [#now], it advances during a long command.
     long nanos() {
         return loop.nanos();
     }
@@ -49,7 +50,7 @@ final class ShardThread {
         listener.timeRead(now);
     }
 
-    /// Runs work at once, as a part of the open batch or a new one.
+    /// Runs a task immediately, as part of the open batch or of a new batch. Must be called on the shard's thread.
     void run(Runnable work) {
         if (!isClosed) {
             readTime();
@@ -58,7 +59,7 @@ final class ShardThread {
         }
     }
 
-    /// The same from any thread.
+    /// Queues a task for [#run]. May be called from any thread.
     void runLater(Runnable work) {
         loop.execute(() -> run(work));
     }
@@ -67,7 +68,7 @@ final class ShardThread {
         loop.schedule(() -> run(work), millis);
     }
 
-    /// Runs work again and again with a pause between, until the shard is closed.
+    /// Runs a task repeatedly at the given interval, until the shard is closed.
     void every(int millis, Runnable work) {
         runAfter(millis, () -> {
             every(millis, work);
@@ -75,30 +76,31 @@ final class ShardThread {
         });
     }
 
-    /// Runs work, and reports an unexpected exception.
+    /// Runs a task, and reports any unexpected exception.
     void guard(Runnable work) {
         try {
             work.run();
         } catch (RuntimeException failed) {
-            interrupted("partitions stopped: " + failed, failed);
+            interrupted("the Raft and Paxos replicas failed: " + failed, failed);
         } catch (Error failed) {
-            // The event loop would only log it, and the node would look healthy while its batch never ends.
-            fail("partitions stopped: " + failed);
+            // The event loop would only log the error. The node would then look healthy, although its batch never
+            // ends.
+            fail("the Raft and Paxos replicas failed: " + failed);
         }
     }
 
-    /// See [Listener#interrupted].
+    /// Reports a failure. See [Listener#interrupted].
     void interrupted(String message, Exception cause) {
         listener.interrupted(message, cause);
     }
 
-    /// Stops the node. No more work runs: a later sync would confirm records that were never written.
+    /// Stops the node. No more tasks run, because a later sync would confirm records that were never written.
     void fail(String message) {
         isClosed = true;
         supplies.fatal().accept(message);
     }
 
-    /// The same, and the next start refuses the data directory.
+    /// Stops the node like [#fail], and makes the next start reject the data directory.
     void stopRolledBack(String message) {
         if (!isClosed) {
             isClosed = true;

@@ -6,37 +6,40 @@ import io.murmur.machine.Now;
 import java.util.List;
 import java.util.Set;
 
-/// What a shard knows of the cluster. It steers timing and reports, never what is safe. For the thread of the shard.
+/// A shard's knowledge of the cluster. It affects only timing and reports, and safety never depends on it. Used only
+/// on the shard's thread.
 public interface ShardView {
 
     NodeId self();
 
     Now now();
 
-    /// All groups of the cluster.
+    /// Returns all groups of the cluster.
     Set<GroupId> groups();
 
-    /// The voters of a group, the preferred leader first; none if there is no such group.
+    /// Returns the voters of a group, with the preferred leader first. The list is empty if the group does not exist.
     List<NodeId> votersOf(GroupId group);
 
-    /// Whether a node was heard from lately, directly or through another one.
+    /// Returns whether a node has been heard from recently, either directly or through another node.
     boolean isConnected(NodeId node);
 
-    /// When the last frame of a node has arrived, or else when this shard began.
+    /// Returns the time at which the last frame from a node arrived, or the start time of this shard if none has
+    /// arrived.
     long heardNanos(NodeId node);
 
-    /// Whether the disk of a node lets its replicas take part.
+    /// Returns whether the state of a node's disk allows its replicas to take part in their groups.
     boolean takesPart(NodeId node);
 
-    /// Whether both hold.
+    /// Returns whether both [#isConnected] and [#takesPart] are true for a node.
     boolean isReachable(NodeId node);
 
-    /// Whether replies of a node are late because it, or this node, is busy with a long command.
+    /// Returns whether the replies of a node are late because that node or this node is busy with a long command.
     boolean isBusy(NodeId node);
 
-    /// Whether a majority of the voters of a group is reachable.
+    /// Returns whether a majority of the voters of a group is reachable.
     boolean reachesMajority(GroupId group);
 
-    /// Whether a majority is connected, but too few of them have room for a write.
+    /// Returns whether a majority of the voters of a group is connected, but too few of them have disk space for a
+    /// write.
     boolean lacksRoom(GroupId group);
 }

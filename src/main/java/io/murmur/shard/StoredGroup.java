@@ -5,7 +5,8 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.ring.Replicas;
 import java.util.function.Consumer;
 
-/// A replica that is being read from the disk: its checkpoint, and the log records that were replayed behind it.
+/// A replica that is being recovered from disk at startup. It consists of its checkpoint and the log records that
+/// have been replayed on top of that checkpoint.
 public interface StoredGroup {
 
     /// Reads and applies one record that [GroupHost#write] has written.
@@ -16,11 +17,12 @@ public interface StoredGroup {
     /// Whether records are missing between the checkpoint and the log.
     boolean hasGap();
 
-    /// Notes that the disk may have forgotten promises, since it was rolled back or has lost other data of its node.
+    /// Marks the replica as one that may have forgotten votes or promises, because the disk was rolled back or has
+    /// lost other data of the node.
     ///
-    /// @return writes the record that says so
+    /// @return a writer for the log record that persists this mark
     Consumer<BytesWriter> suspend();
 
-    /// Starts the replica, on the thread of the shard.
+    /// Starts the replica. The shard calls this method on its own thread.
     HostedGroup start(GroupHost host, Replicas replicas);
 }

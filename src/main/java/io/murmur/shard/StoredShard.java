@@ -20,9 +20,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What a shard finds on its disk when it starts: the last checkpoints, and the log that is replayed behind them.
+/// Opens and recovers the files of a shard at startup. It reads the last checkpoint of each replica, and replays the
+/// log on top of these checkpoints.
 final class StoredShard {
 
+    /// The incarnation of a row store that has just been created.
     private static final long NOBODY = 0;
 
     final StoredRows rows;
@@ -33,8 +35,10 @@ final class StoredShard {
     private final Protocols protocols;
     private final Map<GroupId, Long> firstRecords = new TreeMap<>();
 
+    /// Opens the files, and creates them if they do not exist.
+    ///
     /// @param all the replicas of all groups
-    /// @param whose whose data it is
+    /// @param whose the history of the data directory
     StoredShard(
             ShardDisk disk,
             ShardSettings settings,
@@ -50,11 +54,12 @@ final class StoredShard {
             long owner = rows.incarnation();
             if (owner == NOBODY) {
                 if (disk.hasLog()) {
-                    throw new IOException("the rows in " + disk.path() + " are missing, though their log is there");
+                    throw new IOException("the rows in " + disk.path() + " are missing, although their log exists");
                 }
                 begin(self, all, whose);
             }
-            // The map may have changed while the process was down.
+            // The partition map may have changed while the process was down, so create and delete replicas to match
+            // it.
             SortedMap<GroupId, StoredRows.@Nullable State> reset = new TreeMap<>();
             all.forEach((group, replicas) -> {
                 byte[] checkpoint = rows.state(group);
@@ -71,7 +76,7 @@ final class StoredShard {
             log = disk.openLog(settings.log(), rows.knownRecord(), this::replay, listener);
             if (groups.values().stream().anyMatch(StoredGroup::hasGap)) {
                 log.close();
-                throw new IOException("the log in " + disk.path() + " lacks entries that its rows do not include");
+                throw new IOException("the log in " + disk.path() + " lacks entries that are not in the rows either");
             }
             if (!reset.isEmpty()) {
                 rows.reset(reset, log.last() + 1);
@@ -94,8 +99,8 @@ final class StoredShard {
         }
     }
 
-    /// Writes blank checkpoints before any replica acts. Only now is it known whether a replica without rows is
-    /// new.
+    /// Initializes a new row store with blank checkpoints, before any replica starts. Only at this point is it known
+    /// whether an empty replica is new or has lost its data.
     private void begin(NodeId self, SortedMap<GroupId, Replicas> all, NodeDisk whose) throws IOException {
         List<StoredRows.Changes> states = new ArrayList<>();
         all.forEach((group, replicas) -> {
@@ -128,7 +133,8 @@ final class StoredShard {
         });
     }
 
-    /// The disk was rolled back, or has lost other data of its node.
+    /// Marks all replicas as possibly incomplete, because the disk was rolled back or has lost other data of the
+    /// node.
     private void suspendAll() throws IOException {
         BytesWriter record = new BytesWriter(1 << 10);
         groups.forEach(

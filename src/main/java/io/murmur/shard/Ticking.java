@@ -1,6 +1,6 @@
 package io.murmur.shard;
 
-/// What a shard tells that time passes.
+/// Receives the shard's timer ticks for as long as it needs them.
 interface Ticking {
 
     boolean needsTicks();

@@ -208,7 +208,7 @@ final class DiskWatchTest {
         shards.kill(2);
         corrupt(0);
         shards.watchDisk(0);
-        awaitObstacle(0, "Bring them back");
+        awaitObstacle(0, "Start or reconnect their nodes");
         assertFalse(Files.exists(aside(0)));
         shards.start(2);
         awaitReplaced();
@@ -222,8 +222,8 @@ final class DiskWatchTest {
         corrupt(1);
         shards.start(2);
         shards.watchDisk(0);
-        awaitObstacle(0, "known to be whole");
-        awaitObstacle(1, "known to be whole");
+        awaitObstacle(0, "known to be intact");
+        awaitObstacle(1, "known to be intact");
         assertFalse(Files.exists(aside(0)) || Files.exists(aside(1)));
     }
 
@@ -243,6 +243,6 @@ final class DiskWatchTest {
         Directories.delete(shards.folderOf(0).resolve(RowFiles.ROWS));
         String refusal =
                 assertThrows(CompletionException.class, () -> shards.start(0)).toString();
-        assertTrue(refusal.contains("are missing, though their log is there"), refusal);
+        assertTrue(refusal.contains("are missing, although their log exists"), refusal);
     }
 }

@@ -26,8 +26,8 @@ import io.murmur.storage.rows.StoredRows;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// A Paxos replica on the shard. It passes the calls of the shard to [PaxosReplica], and what that decides to the
-/// [GroupHost].
+/// Runs one Paxos replica on the shard. This adapter passes the shard's calls to [PaxosReplica], and passes the
+/// replica's messages, log records and reads to the [GroupHost].
 final class HostedPaxosGroup implements HostedGroup, PaxosStep {
 
     private final GroupHost host;
@@ -36,10 +36,10 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
     private final PaxosMeter meter;
     private final PaxosReplica replica;
 
-    /// How many entries the ledger had when the last batch was appended.
+    /// The number of entries that the ledger had when the last batch was appended to the log.
     private long appended;
 
-    /// Whether rows have arrived from the disk for which messages wait.
+    /// Whether rows that messages are waiting for have been read from disk.
     private boolean hasLoaded;
 
     private boolean hasLeft;
@@ -125,7 +125,7 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
 
     @Override
     public long neededFrom(long synced) {
-        // A checkpoint includes all that was logged.
+        // A checkpoint includes everything that the replica has logged, so it needs no log records.
         return Long.MAX_VALUE;
     }
 

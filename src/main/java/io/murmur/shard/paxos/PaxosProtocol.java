@@ -29,7 +29,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Paxos as a protocol of the shard.
+/// Connects Paxos to the shard. It restores Paxos replicas from disk, creates their callers, encodes their messages
+/// and publishes their metrics.
 public final class PaxosProtocol implements GroupProtocol {
 
     private static final int KIND = KIND_MIN + 1;
@@ -40,7 +41,9 @@ public final class PaxosProtocol implements GroupProtocol {
     private final PaxosStatistics figures;
     private final Suspects suspects;
 
-    /// @param runs which groups are Paxos groups
+    /// Creates the protocol for one shard.
+    ///
+    /// @param runs tests whether a group is a Paxos group
     public PaxosProtocol(ShardView view, Predicate<GroupId> runs, PaxosNode node, PaxosStatistics figures) {
         this.view = view;
         this.runs = runs;
@@ -107,7 +110,7 @@ public final class PaxosProtocol implements GroupProtocol {
     @Override
     public void close() {}
 
-    /// A replica while the log is replayed behind its checkpoint.
+    /// A Paxos replica at startup, while the log is replayed on top of its checkpoint.
     private record Stored(Ledger ledger, PaxosNode node, PaxosMeter meter) implements StoredGroup {
 
         @Override

@@ -8,14 +8,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 
-/// What the Paxos groups of a node have done, and their state, for metrics. It exists before the shard is opened.
-/// Written on the thread of the shard, read on any thread.
+/// The event counters and the state of a node's Paxos groups, for metrics. This object exists before the shard is
+/// opened. It is written on the shard's thread, and may be read from any thread.
 public final class PaxosStatistics implements PaxosMeter {
 
-    /// The groups at one moment.
+    /// The state of the groups at one moment.
     ///
-    /// @param withoutMajority those that cannot decide a write
-    /// @param filling those whose replica on this node does not vote yet
+    /// @param withoutMajority the groups that cannot decide a write
+    /// @param filling the groups whose replica on this node does not vote yet
     public record View(Set<GroupId> withoutMajority, Set<GroupId> filling) {}
 
     private final Map<Event, LongAdder> counts = new EnumMap<>(Event.class);
@@ -36,7 +36,7 @@ public final class PaxosStatistics implements PaxosMeter {
         return Objects.requireNonNull(counts.get(event)).sum();
     }
 
-    /// About a second old.
+    /// Returns the last published state, which is up to about a second old.
     public View view() {
         return view;
     }

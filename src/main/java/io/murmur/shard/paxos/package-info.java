@@ -1,6 +1,6 @@
-/// Paxos on the shard: connects `consensus.paxos` to the log, the rows and the network of a node.
+/// Runs Paxos on the shard. It connects `consensus.paxos` to the log, the rows and the network of a node.
 ///
-/// Entry class: [PaxosProtocol].
+/// The entry class is [PaxosProtocol]. [HostedPaxosGroup] runs one replica.
 @NullMarked
 package io.murmur.shard.paxos;
 

@@ -3,23 +3,24 @@ package io.murmur.shard.raft;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Remembers when the commit index of a group reached which value, to turn the lag of a follower into a time.
-/// Not thread-safe.
+/// Samples the commit index of a group over time, so that a follower's lag in entries can be converted to a time. Not
+/// thread-safe.
 ///
-/// The number of samples is limited. When they are too many, every second one is dropped. An age may then be too
-/// high, but that of a follower which has stopped stays exact.
+/// The number of samples is limited. At the limit, every second sample is dropped. A reported age may then be too
+/// high, but the age for a follower that has stopped stays exact.
 final class CommitTimes {
 
     private static final int SAMPLES_MAX = 64;
 
-    /// The entries after the previous sample, up to `index`, were committed at `nanos` or later.
+    /// A sample, which says that the entries after the previous sample, up to `index`, were committed at `nanos` or
+    /// later.
     private record Sample(long index, long nanos) {}
 
     private List<Sample> samples = new ArrayList<>();
 
-    /// Adds a sample.
+    /// Adds a sample, and drops the samples that are no longer needed.
     ///
-    /// @param heldByAll all followers have the entries up to this one
+    /// @param heldByAll the highest index that all followers have
     void note(long commitIndex, long heldByAll, long nowNanos) {
         samples.removeIf(sample -> sample.index() <= heldByAll);
         if (commitIndex > (samples.isEmpty() ? heldByAll : samples.getLast().index())) {
@@ -38,7 +39,8 @@ final class CommitTimes {
         samples = fewer;
     }
 
-    /// How long ago the first entry after `held` was seen to be committed; 0 if there is none.
+    /// Returns how long ago the first entry after index `held` was seen to be committed, or 0 if no such entry is
+    /// committed.
     long ageAfter(long held, long nowNanos) {
         return samples.stream()
                 .filter(sample -> sample.index() > held)

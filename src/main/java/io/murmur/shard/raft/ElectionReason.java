@@ -2,28 +2,30 @@ package io.murmur.shard.raft;
 
 import java.util.Locale;
 
-/// Why a replica started an election, as far as it can tell.
+/// The reason why a replica started an election, as far as the replica can tell.
 public enum ElectionReason {
-    /// It has known no leader since its node started.
+    /// The replica has not known a leader since its node started.
     START,
-    /// The leader asked it to take over, because it is the preferred leader.
+    /// The leader asked the replica to take over, because the replica is the preferred leader.
     HANDOVER,
-    /// A plan has moved the leader's replica away.
+    /// A plan has moved the leader's replica to another node.
     MOVED,
-    /// The leader's node is down or cut off.
+    /// The leader's node is down or unreachable.
     UNREACHABLE,
     /// The leader's disk is full or corrupt.
     DISK,
-    /// The leader's node is reachable, but it is stalled, has restarted, or has stepped down.
+    /// The leader's node is reachable, but the leader is stalled, has restarted or has stepped down.
     NO_ANSWER,
-    /// It was the leader itself, and lost that role to an election that nobody won.
+    /// The replica was the leader itself, and lost that role in an election without a winner.
     DEPOSED;
 
-    /// The value of the label `reason`.
+    /// Returns the value of the metric label `reason`.
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }
 
+    /// Returns this reason as text for a log message.
+    ///
     /// @param previous the name of the previous leader
     String sentence(String previous) {
         return switch (this) {

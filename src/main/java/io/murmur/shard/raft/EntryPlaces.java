@@ -3,32 +3,35 @@ package io.murmur.shard.raft;
 import io.murmur.consensus.raft.RaftRecord;
 import java.util.ArrayDeque;
 
-/// Which records of the node's log have the entries of a group that are in no checkpoint. Mutable.
+/// Tracks which records of the node's shared log contain the entries of one Raft group that no checkpoint covers yet.
+/// The shard must not release those records. Mutable.
 final class EntryPlaces {
 
-    /// The last of the entries in one record.
+    /// The index of the group's last entry in one log record, and the number of that record.
     private record Place(long lastIndex, long record) {}
 
     private final ArrayDeque<Place> places = new ArrayDeque<>();
 
-    /// The last record that has repeated all entries that are in no checkpoint; 0 if none has.
+    /// The last log record into which all entries after the checkpoint were rewritten, or 0 if there is none.
     private long repeatedIn;
 
-    /// A record of the node's log has this for the group.
+    /// Records that the log record with the number `record` contains `written`.
     void note(RaftRecord written, long record) {
         if (written instanceof RaftRecord.Entries(var entries)) {
             places.add(new Place(entries.getLast().index(), record));
         }
     }
 
-    /// This record repeats all entries that are in no checkpoint, so earlier ones are not needed once it is synced.
+    /// Records that all entries after the checkpoint are rewritten into this log record. Once it is synced, the
+    /// earlier records are no longer needed.
     void repeat(long record) {
         repeatedIn = record;
     }
 
-    /// The first record with an entry behind `settled`; the greatest number if there is none.
+    /// Returns the first log record that contains an entry after index `settled`, or `Long.MAX_VALUE` if there is
+    /// none.
     ///
-    /// @param synced the last record that is on the disk
+    /// @param synced the last log record that is on disk
     long neededFrom(long settled, long synced) {
         long replaced = repeatedIn <= synced ? repeatedIn : 0;
         while (!places.isEmpty()

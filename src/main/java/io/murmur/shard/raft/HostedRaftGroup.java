@@ -26,8 +26,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// A Raft replica on the shard. It passes the calls of the shard to [GroupReplica], and what that decides to the
-/// [GroupHost].
+/// Runs one Raft replica on the shard. This adapter passes the shard's calls to [GroupReplica], and passes the
+/// replica's messages, log records and reads to the [GroupHost].
 final class HostedRaftGroup implements HostedGroup, GroupStep {
 
     private static final int ENTRY_HEAD_BYTES_MAX = 16;
@@ -41,13 +41,13 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     private final EntryPlaces places;
     private final ReplicaWatch watch;
 
-    /// How many records the replica had written when the last batch was appended.
+    /// The number of records that the replica had written when the last batch was appended to the log.
     private long appended;
 
     private long checkpointIndex;
     private boolean isSnapshotInCheckpoint;
 
-    /// Whether rows have arrived from the disk for which commands wait.
+    /// Whether rows that commands are waiting for have been read from disk.
     private boolean hasLoaded;
 
     private boolean hasLeft;
@@ -84,7 +84,7 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
                 watch.received(bytes);
                 replica.take(page, this);
             }
-            default -> throw new InvariantViolation("replicas do not take " + message);
+            default -> throw new InvariantViolation("a Raft replica cannot handle " + message);
         }
     }
 
@@ -113,7 +113,8 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
         return replica.log().isVoter();
     }
 
-    /// A replica whose files are gone is not restored: only `murmur recover` lets it begin empty.
+    /// A replica whose files were lost does not count as restored. Only `murmur recover` lets such a replica start
+    /// empty.
     @Override
     public boolean isSoleAndRestored(Replicas replicas) {
         Membership membership = replica.log().membership();
@@ -125,8 +126,9 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
         return replica.log().isUpToDate();
     }
 
-    /// Asks for the leader. If there is none, the preferred replica stands for election first, and the others a moment
-    /// later. A replica that cannot win, because it lacks entries or has lost data, then urges the others to stand.
+    /// Asks the other replicas who the leader is. If there is no leader, the preferred replica starts an election
+    /// first, and the other replicas do so a moment later. A replica that cannot win, because it lacks entries or has
+    /// lost data, then asks the others to start an election.
     @Override
     public int catchUp(Replicas replicas, long ticks, int stalled) {
         NodeId leader = replica.log().leader();
@@ -168,7 +170,7 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
                 host.forgetLoaded(replica.waitsForPage());
             }
         }
-        // Each round of a mass expiry follows as soon as the last one is committed.
+        // During a mass expiry, delete the next keys as soon as the previous deletions are committed.
         if (replica.isLeader() && host.hasManyExpired() && host.mayWrite()) {
             expire();
         }
@@ -247,7 +249,7 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
 
     @Override
     public void endCheckpoint() {
-        // A snapshot that has arrived in the meantime is installed by the next checkpoint, which contains it.
+        // If a snapshot arrived during this checkpoint, the next checkpoint contains it and installs it.
         if (!hasLeft && (isSnapshotInCheckpoint || !replica.hasSnapshot())) {
             replica.checkpointed(checkpointIndex, this);
         }
@@ -258,7 +260,8 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
         return places.neededFrom(checkpointIndex, synced);
     }
 
-    /// The entries behind the checkpoint must fit into one record, since a part of them would cut off the rest.
+    /// Rewrites either all entries after the checkpoint or none. They must fit into one record, because replaying
+    /// only some of them would truncate the entries that follow.
     @Override
     public void rewrite(long bytesMax) {
         RaftReplica log = replica.log();

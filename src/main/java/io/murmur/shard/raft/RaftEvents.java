@@ -9,15 +9,17 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Counts and logs the elections and snapshot transfers of one namespace on this node. For the thread of the shard.
+/// Counts and logs the elections and snapshot transfers of one namespace on this node. Used only on the shard's
+/// thread.
 ///
-/// Events are collected until [#flush]. Equal events of different groups share one line, so the failure of a node
-/// takes a few lines even in a namespace with hundreds of groups.
+/// Events are collected until [#flush] is called. Equal events of different groups share one log line, so the failure
+/// of a node produces only a few lines, even in a namespace with hundreds of groups.
 final class RaftEvents {
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftEvents.class);
 
-    /// The groups of a spread namespace elect one by one, as clients use them. So its lines are collected for longer.
+    /// The minimum time between two flushes for a spread namespace. Its groups hold their elections one by one, as
+    /// clients use them, so its events are collected for longer.
     private static final long SPREAD_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private enum Kind {
@@ -29,8 +31,10 @@ final class RaftEvents {
         SNAPSHOT_INSTALLED
     }
 
-    /// @param node the leader that the line names, if any
-    /// @param detail the end of the line
+    /// The content of one log line, without the groups that it applies to.
+    ///
+    /// @param node the leader that the line names, or an empty string
+    /// @param detail the text at the end of the line
     private record Event(Kind kind, String node, String detail) {}
 
     private static final class Occurrences {
@@ -92,7 +96,7 @@ final class RaftEvents {
         return new RaftFigures.Counts(elections, Map.copyOf(won), snapshots, snapshotBytes);
     }
 
-    /// Logs the collected events, unless the namespace is spread and has logged recently.
+    /// Logs the collected events, unless the namespace is spread and its events were logged recently.
     void flushIfDue(boolean isSpread, long nowNanos) {
         if (!pending.isEmpty() && nowNanos - dueNanos >= 0) {
             flush(isSpread);

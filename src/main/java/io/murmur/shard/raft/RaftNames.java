@@ -4,7 +4,8 @@ import io.murmur.consensus.group.GroupId;
 import io.murmur.machine.NodeId;
 import java.util.function.Function;
 
-/// The names by which operators know Raft groups and nodes.
+/// Looks up the names of Raft groups and nodes for logs and metrics.
 ///
-/// @param namespaces gives the namespace of a group
+/// @param namespaces returns the name of a group's namespace
+/// @param nodes returns the name of a node
 public record RaftNames(Function<GroupId, String> namespaces, Function<NodeId, String> nodes) {}

@@ -18,15 +18,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// Raft as a protocol of the shard.
+/// Connects Raft to the shard. It restores Raft replicas from disk, encodes their messages and publishes their
+/// metrics.
 public final class RaftProtocol implements GroupProtocol {
 
     private final Predicate<GroupId> runs;
     private final RaftWatch watch;
 
-    /// @param runs which groups are Raft groups
-    /// @param figures where their metrics are published
-    /// @param names for logs and metrics
+    /// Creates the protocol for one shard.
+    ///
+    /// @param runs tests whether a group is a Raft group
+    /// @param figures receives the metrics of the groups
+    /// @param names provides the names for logs and metrics
     public RaftProtocol(ShardView view, Predicate<GroupId> runs, RaftStatistics figures, RaftNames names) {
         this.runs = runs;
         this.watch = new RaftWatch(view, runs, figures, names);

@@ -11,22 +11,22 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What [RaftWatch] has seen, for metrics. It exists before the shard is opened, and is empty until then. Written on
-/// the thread of the shard, read on any thread.
+/// Holds the metrics that [RaftWatch] publishes. This object exists before the shard is opened, and is empty until
+/// then. It is written on the shard's thread, and may be read from any thread.
 public final class RaftStatistics {
 
-    /// The state at one moment.
+    /// The state of the Raft groups at one moment.
     ///
-    /// @param namespaces by name
-    /// @param withoutMajority the numbers of the groups that cannot commit a write
-    /// @param isPaused whether the replicas take no part, because the disk is full or corrupt
+    /// @param namespaces the metrics of each namespace, by name
+    /// @param withoutMajority the groups that cannot commit a write
+    /// @param isPaused whether this node's replicas are paused because the disk is full or corrupt
     public record View(Map<String, RaftFigures> namespaces, Set<GroupId> withoutMajority, boolean isPaused) {}
 
     private volatile View view = new View(Map.of(), Set.of(), false);
     private volatile LongConsumer syncs = _ -> {};
     private volatile @Nullable Path logFolder;
 
-    /// About a second old, unless the thread of the shard is stuck.
+    /// Returns the last published state. It is up to about a second old, unless the shard's thread is stuck.
     public View view() {
         return view;
     }
@@ -35,7 +35,7 @@ public final class RaftStatistics {
         view = next;
     }
 
-    /// Has `listener` told the nanoseconds of each write and sync of the log.
+    /// Registers a listener that receives the duration of each write and sync of the log, in nanoseconds.
     public void listenToSyncs(LongConsumer listener) {
         syncs = listener;
     }
@@ -48,7 +48,8 @@ public final class RaftStatistics {
         logFolder = folder;
     }
 
-    /// The size of the files of the log, including those that are prepared for later records. Reads the directory.
+    /// Returns the total size of the log files, including the files that are preallocated for later records. It reads
+    /// the directory on each call.
     public long logBytes() {
         Path folder = logFolder;
         if (folder == null) {

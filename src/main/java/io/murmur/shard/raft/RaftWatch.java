@@ -12,10 +12,10 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Makes the Raft groups of a shard visible: it logs their [events][RaftEvents], and publishes their
-/// [figures][RaftStatistics]. It decides nothing. For the thread of the shard.
+/// Observes the Raft groups of a shard. It logs their [events][RaftEvents] and publishes their
+/// [metrics][RaftStatistics], and never influences the groups. Used only on the shard's thread.
 ///
-/// Everything is added up by namespace, so the number of metrics does not depend on the number of groups.
+/// All values are aggregated by namespace, so the number of metrics does not depend on the number of groups.
 final class RaftWatch {
 
     private final ShardView view;
@@ -45,10 +45,10 @@ final class RaftWatch {
                 namespace -> new RaftEvents(namespace, view.now().nanos()));
     }
 
-    /// Why the replica of a group on this node has started an election just now.
+    /// Returns the reason why this node's replica of a group has just started an election.
     ///
-    /// @param previous the last leader that it knew
-    /// @param hadPreVote whether a pre-vote came first. Only a handover skips it
+    /// @param previous the last leader that the replica knew
+    /// @param hadPreVote whether a pre-vote preceded the election. Only a handover skips the pre-vote
     ElectionReason reasonToReplace(GroupId group, @Nullable NodeId previous, boolean hadPreVote) {
         if (previous == null) {
             return ElectionReason.START;
@@ -64,7 +64,7 @@ final class RaftWatch {
         return hadPreVote ? ElectionReason.NO_ANSWER : ElectionReason.HANDOVER;
     }
 
-    /// Logs what is due and publishes new figures. Call it about once a second.
+    /// Logs the events that are due, and publishes new metrics. Must be called about once a second.
     void refresh(Map<GroupId, ReplicaWatch> hosted) {
         Map<String, RaftFigures> figures = new TreeMap<>();
         Set<GroupId> withoutMajority = new TreeSet<>();
@@ -78,7 +78,7 @@ final class RaftWatch {
         statistics.publish(new RaftStatistics.View(figures, withoutMajority, !view.takesPart(view.self())));
     }
 
-    /// Logs the events that are left when the shard closes.
+    /// Logs the remaining events when the shard closes.
     void flush() {
         groupsByNamespace()
                 .values()

@@ -11,15 +11,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Observes one replica, which is a pure state machine and cannot log. It compares the replica's state after each
-/// batch with the state before, and reports the differences to [RaftEvents]. For the thread of the shard.
+/// Observes one Raft replica, which is a pure state machine and cannot write log messages itself. After each batch,
+/// this class compares the replica's state with its previous state, and reports the changes to [RaftEvents]. Used
+/// only on the shard's thread.
 final class ReplicaWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaWatch.class);
 
-    /// Campaigns that have failed for this long are logged.
+    /// A warning is logged when a replica has campaigned for this time without finding a leader.
     private static final long NO_LEADER_NANOS = TimeUnit.SECONDS.toNanos(10);
-    /// A group campaigns only when somebody needs it. After this long without a campaign it counts as idle again.
+    /// A replica that has not campaigned for this time counts as idle again, because a replica campaigns only while
+    /// its group is needed.
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final GroupId group;
@@ -29,10 +31,10 @@ final class ReplicaWatch {
 
     private long term;
     private boolean wasCampaigning;
-    /// The last leader that was known, and its term.
+    /// The last known leader. The next field holds its term.
     private @Nullable NodeId leader;
     private long leaderTerm;
-    /// Set from the first election that this replica starts until a leader is known.
+    /// The reason for the current elections. It is set from this replica's first election until a leader is known.
     private @Nullable ElectionReason reason;
 
     private boolean lacksLeader;
@@ -50,7 +52,8 @@ final class ReplicaWatch {
         this.term = raft.term();
     }
 
-    /// Call it after each batch. Unless something has changed, it only compares a few fields.
+    /// Reports the changes since the last call. Must be called after each batch. If nothing has changed, it only
+    /// compares a few fields.
     ///
     /// @param hasAllRows whether the last page of a snapshot has arrived
     void look(boolean hasAllRows, long nowNanos) {
@@ -76,7 +79,7 @@ final class ReplicaWatch {
         }
     }
 
-    /// Every change of role is logged for debugging. Operators get the summaries of [RaftEvents].
+    /// Logs every change of role at debug level. Operators see only the summaries of [RaftEvents].
     void roleChanged(RaftRole role, long inTerm) {
         LOG.debug("Raft group {} is {} in term {}", group, role, inTerm);
     }
@@ -119,7 +122,7 @@ final class ReplicaWatch {
         }
         hasSnapshot |= hasAllRows;
         if (!isCatchingUp()) {
-            // A new leader may still have the entries, and the transfer ends without a snapshot.
+            // The transfer can end without a snapshot, because a new leader may still have the missing entries.
             isFetching = false;
             if (hasSnapshot) {
                 watch.eventsOf(group).installedSnapshot(group, term);
@@ -140,12 +143,15 @@ final class ReplicaWatch {
         return !raft.isMember() || raft.needsSnapshot();
     }
 
-    /// A page of a snapshot has arrived.
+    /// Counts a received page of a snapshot.
     void received(long bytes) {
         watch.eventsOf(group).receivedRows(bytes);
     }
 
-    /// @param canLead whether it takes part and reaches a majority. A leader that is cut off does not step down
+    /// Returns the metrics of this replica.
+    ///
+    /// @param canLead whether the replica takes part and reaches a majority. This must be checked separately, because
+    ///     a leader that is cut off does not step down
     RaftFigures.Local figures(boolean canLead, long nowNanos) {
         return new RaftFigures.Local(
                 1,
@@ -155,9 +161,9 @@ final class ReplicaWatch {
                 canLead && isTrying(nowNanos) ? lastCampaignNanos - firstCampaignNanos : 0);
     }
 
-    /// Reports the lag of each follower, if this replica leads. Call it regularly.
+    /// Reports the lag of each follower, if this replica is the leader. Must be called regularly.
     ///
-    /// @param voters the replicas of the group, without one that a plan is still copying
+    /// @param voters the replicas of the group, excluding a replica that a plan is still copying
     void measureLag(List<NodeId> voters, long nowNanos, BiConsumer<NodeId, RaftFigures.Lag> report) {
         if (!raft.isLeader()) {
             return;

@@ -17,7 +17,7 @@ import io.murmur.shard.ShardSettings;
 import io.murmur.shard.StoredGroup;
 import java.util.function.Consumer;
 
-/// A Raft replica while the log is replayed behind its checkpoint.
+/// A Raft replica at startup, while the log is replayed on top of its checkpoint.
 final class StoredRaftGroup implements StoredGroup {
 
     private final Checkpoint checkpoint;

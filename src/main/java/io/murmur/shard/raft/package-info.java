@@ -1,7 +1,8 @@
-/// Raft on the shard: connects `consensus.group` and `consensus.raft` to the log, the rows and the network of a node.
+/// Runs Raft on the shard. It connects `consensus.group` and `consensus.raft` to the log, the rows and the network of
+/// a node.
 ///
-/// Entry class: [RaftProtocol]. [HostedRaftGroup] runs one replica. [RaftWatch] and [ReplicaWatch] observe the replicas
-/// for logs and metrics, and decide nothing.
+/// The entry class is [RaftProtocol]. [HostedRaftGroup] runs one replica. [RaftWatch] and [ReplicaWatch] observe the
+/// replicas for logs and metrics, and never influence them.
 @NullMarked
 package io.murmur.shard.raft;
 
