@@ -5,34 +5,40 @@ import io.murmur.machine.Safeguard;
 import java.util.LinkedHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// The acceptor of all registers of one group. Its answers may be sent when what it has logged is on the disk. Not
-/// thread-safe.
+/// The Paxos acceptor for all registers of one group. [PaxosReplica] calls it, and sends a reply only when everything
+/// that the acceptor has logged is on disk. Not thread-safe.
 ///
-/// An accepted ballot is also a promise, and is in the row of its key. Other promises are kept in memory only. The disk
-/// has a *ceiling* above all of them, and after a restart the ceiling is the promise for every key. So a prepare rarely
-/// writes to the disk, and promises never become rows.
+/// The ballot of an accepted proposal is also a promise, and is stored in the row of its key. All other promises are
+/// kept only in memory. The disk holds a *ceiling*, which is a ballot at or above all promises. After a restart, the
+/// ceiling becomes the promise for every key. A prepare therefore rarely writes to disk, and a promise never creates
+/// a row.
 final class Acceptor {
 
-    /// A new ceiling is so many rounds ahead.
+    /// The number of rounds by which a new ceiling is ahead of the ballot that caused it.
     private static final long CEILING_ROUNDS = 1 << 16;
 
-    /// A promise that no accept has followed for so many calls of [#age] becomes part of a floor.
+    /// The number of calls of [#age] after which a promise without an accept is dropped. A minimum promise for many
+    /// keys is then raised to cover it.
     static final int AGE_MAX = 5;
 
-    /// @param mayHaveRow false if the register does not exist
+    /// A promise for one key that is held only in memory.
+    ///
+    /// @param mayHaveRow false if the register is known not to exist
+    /// @param age the value of the acceptor's age counter when the promise was made
     private record Promise(Ballot ballot, boolean mayHaveRow, long age) {}
 
     private final Registers registers;
     private final Ledger ledger;
     private final Site site;
 
-    /// The oldest first.
+    /// The promises for individual keys, oldest first.
     private final LinkedHashMap<Key, Promise> promises = new LinkedHashMap<>();
 
-    /// The least promise of all keys.
+    /// The minimum promise, which applies to all keys.
     private Ballot floor;
 
-    /// A key without a row and without a promise of its own takes only ballots after this one.
+    /// The minimum promise for keys that have neither a row nor a promise of their own. The acceptor accepts only
+    /// later ballots for such keys.
     private Ballot absentFloor = Ballot.NONE;
 
     private long age;
@@ -47,8 +53,9 @@ final class Acceptor {
                 : Ballot.NONE;
     }
 
-    /// Whether it has all that it ever promised and accepted, or was filled since. A replica that joins has to be
-    /// filled for this move, since its rows may be left from an earlier one.
+    /// Returns whether this acceptor may vote. It may if it remembers everything that it ever promised and accepted,
+    /// or if a [Sweep] has filled it since. A joining replica must have been filled for the current move, because its
+    /// rows may be left from an earlier move.
     boolean isVoter() {
         Ledger.Pledges now = ledger.pledges();
         return now.memory() == Ledger.Memory.WHOLE
@@ -57,23 +64,25 @@ final class Acceptor {
                         || !site.safeguards.has(Safeguard.FILL_FROM_SCRATCH));
     }
 
+    /// Returns the last accepted proposal for a key, or [Proposal#NONE].
     Proposal held(Key key) {
         Promise promise = promises.get(key);
         return promise == null || promise.mayHaveRow() ? registers.find(key) : Proposal.NONE;
     }
 
-    /// See [Registers#findInMemory].
+    /// Checks that the register of a key can be read without waiting for the disk. See [Registers#findInMemory].
     void requireInMemory(Key key) {
         if (!promises.containsKey(key)) {
             registers.findInMemory(key);
         }
     }
 
-    /// A ballot after this one passes the floors.
+    /// Returns the higher of the two minimum promises. Neither of them refuses a later ballot.
     Ballot floor() {
         return floor.max(absentFloor);
     }
 
+    /// Handles a read, a prepare or an accept, and returns the reply.
     PaxosMessage.Answer on(PaxosMessage.Ask ask) {
         Proposal held = held(ask.key());
         return switch (ask) {
@@ -107,13 +116,14 @@ final class Acceptor {
         }
         if (!ballot.equals(accepted)) {
             store(ask.key(), accepted, ask.proposal());
-            // Versions that this replica has missed may have other writers.
+            // Report the writer only for the next version. Versions that this replica has missed may have had other
+            // writers.
             site.step.changed(ask.key(), ask.proposal().version() == held.version() + 1 ? ask.writer() : 0);
         }
         return new PaxosMessage.Accepted(ask.question());
     }
 
-    /// The promise that forbids a ballot; null if there is none.
+    /// Returns the promise that forbids a ballot, or null if the ballot is allowed.
     private @Nullable Ballot obstacle(Key key, Ballot ballot, Ballot accepted) {
         if (!site.safeguards.has(Safeguard.KEEP_PROMISE)) {
             return null;
@@ -126,13 +136,14 @@ final class Acceptor {
         return promised.isAfter(ballot) ? promised : null;
     }
 
-    /// Replaces a register regardless of promises, and keeps those. A voter may take only a later value that a
-    /// majority has accepted.
+    /// Replaces a register without checking the promises, which stay in force. On a voter, the proposal must be later
+    /// than the current one, and a majority must have accepted it.
     void copy(Key key, Proposal proposal) {
         Ballot before = held(key).ballot();
         if (before.equals(Ballot.NONE)) {
-            // A promise for this key may have become part of that floor.
-            floor = floor();
+            // The key gets a row, so the minimum for absent keys no longer covers it. That minimum may include a
+            // promise for it.
+            floor = floor.max(absentFloor);
         }
         store(key, before, proposal);
         site.step.changed(key, 0);
@@ -147,7 +158,7 @@ final class Acceptor {
         registers.store(key, before, proposal);
     }
 
-    /// Removes an empty register, unless a later value was accepted. A later promise stays.
+    /// Removes an empty register, unless a later value has been accepted. A later promise for the key stays in force.
     void purge(PaxosMessage.Purge purge) {
         if (held(purge.key()).ballot().equals(purge.ballot())) {
             if (site.safeguards.has(Safeguard.REMEMBER_PURGED)) {
@@ -162,17 +173,18 @@ final class Acceptor {
         }
     }
 
-    /// New fencing tokens must exceed this one.
+    /// Returns the fencing token that all new tokens of the group must exceed.
     long tokenFloor() {
         return ledger.pledges().forgotten().token();
     }
 
-    /// How many registers this process has purged.
+    /// Returns the number of registers that this process has purged.
     long purges() {
         return purges;
     }
 
-    /// Frees the memory of old promises. Call it about once a second.
+    /// Drops old promises from memory, and raises the minimum promises to cover them. Must be called about once a
+    /// second.
     void age() {
         age++;
         while (!promises.isEmpty() && age - promises.firstEntry().getValue().age() > AGE_MAX) {
@@ -185,9 +197,9 @@ final class Acceptor {
         }
     }
 
-    /// Agrees to the terms of a request, and reads its page.
+    /// Persists the terms of a page request, and reads the page.
     ///
-    /// @throws RowOnDisk when the page has to be loaded first
+    /// @throws RowOnDisk if the page must first be loaded from disk
     PaxosMessage.Page page(PaxosMessage.AskPage ask) {
         floor = floor.max(new Ballot(ask.terms().active(), 0, 0, 0));
         cover(floor);
@@ -202,18 +214,20 @@ final class Acceptor {
                 registers.page(ask.rows(), ask.withValues()));
     }
 
-    /// The replica is about to be filled. It must not vote with a part of its rows replaced, also after a restart.
+    /// Marks the replica as blank before it is filled. It must not vote while only some of its rows are replaced, not
+    /// even after a restart.
     void beginFill() {
         if (ledger.pledges().memory() == Ledger.Memory.WHOLE) {
             pledge(ledger.pledges().with(Ledger.Memory.BLANK, 0));
         }
     }
 
-    /// The replica was filled, and votes from now on.
+    /// Marks the replica as filled, so that it votes from now on.
     void admit(Forgotten forgotten) {
         pledge(ledger.pledges().with(Ledger.Memory.WHOLE, site.epoch()).atLeast(Ballot.NONE, 0, forgotten));
     }
 
+    /// Raises the ceiling on disk if `ballot` is above it.
     private void cover(Ballot ballot) {
         if (ballot.isAfter(ledger.pledges().ceiling())) {
             Ballot ceiling = new Ballot(ballot.era(), ballot.round() + CEILING_ROUNDS, 0, 0);

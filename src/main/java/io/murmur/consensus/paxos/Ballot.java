@@ -4,16 +4,18 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.Key;
 
-/// Names one proposal for a register. No two proposals for a register have the same ballot.
+/// Identifies and orders the proposals for a register. No two proposals for a register have the same ballot. Ballots
+/// are compared by their components, in the order below.
 ///
-/// @param era raised before a replica is filled, which voids the promises that it may have forgotten
-/// @param proposer a random number that a proposer draws at its start and in each epoch
+/// @param era is raised before a replica is filled. This voids the promises that the replica may have forgotten
+/// @param round is raised for each prepare
+/// @param proposer a random number that the proposer chooses when it starts, and again in each epoch
 /// @param step counts the proposals after one prepare. No ballot of another proposer lies between two steps
 record Ballot(long era, long round, long proposer, long step) {
 
     static final Ballot NONE = new Ballot(0, 0, 0, 0);
 
-    /// The golden ratio in 64 bits.
+    /// The hash multiplier, which is the golden ratio scaled to 64 bits.
     private static final long ODD = 0x9E37_79B9_7F4A_7C15L;
 
     boolean isAfter(Ballot other) {
@@ -33,7 +35,7 @@ record Ballot(long era, long round, long proposer, long step) {
         return new Ballot(era, round, proposer, step + 1);
     }
 
-    /// A hash of this ballot and a key; 0 for [#NONE].
+    /// Returns a hash of this ballot and a key, or 0 for [#NONE].
     long digestWith(Key key) {
         return equals(NONE) ? 0 : mix(mix(mix(mix(key.hash() + era) + round) + proposer) + step);
     }

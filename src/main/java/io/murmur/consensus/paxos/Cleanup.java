@@ -9,16 +9,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Deletes the keys that have expired, and purges the registers of deleted keys. The first reachable voter of a group
-/// does that, a few registers at a time. Not thread-safe.
+/// Deletes expired keys, and purges the registers of deleted keys. Only the first reachable voter of a group does
+/// this work, for a few registers at a time. Not thread-safe.
 ///
-/// A register is purged only when all replicas hold the same empty value. An older value at any of them would come
-/// back.
+/// A register is purged only when all replicas hold the same empty value. If any replica still held an older value,
+/// the deleted key would come back.
 final class Cleanup {
 
     private static final int AT_ONCE = 32;
 
-    /// An empty register, and the replicas that have not confirmed it yet.
+    /// An empty register that is to be purged, with the replicas that have not yet confirmed that they hold it.
     private record Candidate(PaxosMessage.Purge purge, Set<NodeId> missing) {}
 
     private final Site site;
@@ -37,12 +37,13 @@ final class Cleanup {
         this.proposer = proposer;
     }
 
-    /// A new epoch has begun, which may have further replicas.
+    /// Abandons the pending purges when a new epoch begins, because the epoch may have additional replicas.
     void restart() {
         candidates.clear();
     }
 
-    /// Call it about once a second.
+    /// Postpones the purges that were not confirmed in time, and schedules the next search. Must be called about once
+    /// a second.
     void look() {
         candidates
                 .values()
@@ -66,7 +67,8 @@ final class Cleanup {
                         .filter(site::isReachable)
                         .limit(1)
                         .anyMatch(site.self::equals);
-        // The others ask too, since the search removes the outdated expiry times that it passes.
+        // The other replicas search too, because the search removes the outdated entries of the expiry index that it
+        // passes.
         List<Key> due = registers.due(isFirst ? AT_ONCE : 1);
         hasMore = isFirst && due.size() >= AT_ONCE;
         for (Key key : isFirst ? due : List.<Key>of()) {
@@ -97,7 +99,8 @@ final class Cleanup {
         }
     }
 
-    /// The pause grows with the time for which the register has been due, since a replica may be away for long.
+    /// Postpones the purge of a register. The delay grows with the time for which the register has been due, because
+    /// a replica may be down for a long time.
     private void postpone(Key key, Ballot ballot) {
         Proposal held = acceptor.held(key);
         if (held.exists() && held.ballot().equals(ballot)) {

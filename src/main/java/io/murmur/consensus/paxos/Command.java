@@ -5,7 +5,8 @@ import io.murmur.machine.NodeId;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 
-/// A command at its proposer. It also measures where its time goes. Mutable.
+/// A client's command while a proposer works on it. It also records where the time is spent, for latency tracing.
+/// Mutable.
 final class Command {
 
     private static final long NANOS_PER_MICRO = 1_000;
@@ -13,10 +14,10 @@ final class Command {
     final GroupMessage.Submit submit;
     final Target.Use use;
 
-    /// The result of its last execution.
+    /// The result of the last execution. A command is executed again if its batch is retried.
     Execution.Outcome outcome = new Execution.Outcome(Replies.NULL, false, null);
 
-    /// Whether an accept with its changes was sent.
+    /// Whether the proposer has sent an accept that contains the changes of this command.
     boolean isProposed;
 
     private final long arrivedNanos;

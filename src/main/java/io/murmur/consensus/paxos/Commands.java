@@ -12,13 +12,15 @@ import io.murmur.resp.Reply;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Runs each command of the callers of a group once, and answers it. Not thread-safe.
+/// Executes batches of commands for the [Proposer], and sends their replies. It makes sure that a command takes
+/// effect only once, even if its caller sends it several times. Not thread-safe.
 final class Commands {
 
-    /// A node with so many bytes of replies on their way to it gets no more.
+    /// The limit for reply bytes in flight to one node. Above it, that node's commands are declined, except its
+    /// oldest one.
     private static final long UNCONFIRMED_BYTES = 4 << 20;
 
-    /// A batch takes no further command after this time, since all groups of a node share one thread.
+    /// A batch executes no further command after this time, because all groups of a node share one thread.
     private static final long BATCH_NANOS_MAX = 20_000_000;
 
     private static final Reply NOT_OPEN =
@@ -37,7 +39,7 @@ final class Commands {
         this.blocked = new WaitingLines(engine);
     }
 
-    /// Whether this attempt of a command is new, and its caller still waits.
+    /// Returns whether this attempt of a command is new and its caller is still waiting for it.
     boolean admit(GroupMessage.Submit submit) {
         if (seen.add(submit)) {
             return true;
@@ -49,10 +51,10 @@ final class Commands {
         return false;
     }
 
-    /// Runs a batch on a value, and removes the commands from it that must not run.
+    /// Executes a batch of commands on a register. Commands that must not run are removed from `batch`.
     ///
-    /// @param forgotten as a majority knows it
-    /// @return the commands that it has removed because the batch took too long
+    /// @param forgotten the history of purged registers, as a majority knows it
+    /// @return the commands that were also removed because the batch took too long. They belong to the next batch
     List<Command> execute(List<Command> batch, Register register, Forgotten forgotten, Execution.Effects effects) {
         long began = site.step.runningNanos();
         List<Command> all = List.copyOf(batch);
@@ -100,7 +102,8 @@ final class Commands {
         return true;
     }
 
-    /// Whether a command may have run, and its reply is gone.
+    /// Returns whether `mark` forbids a command, because the command may have run and its reply is no longer stored.
+    /// Also notifies the caller if an earlier process of its node had a higher start number.
     private boolean isCovered(Command one, Forgotten.@Nullable Mark mark) {
         GroupMessage.Name name = one.submit.name();
         if (mark != null && mark.caller().start() > name.caller().start()) {
@@ -111,11 +114,13 @@ final class Commands {
         return mark != null && mark.covers(name.caller(), name.number());
     }
 
-    /// The value on which a batch has run, with its changes, is chosen.
+    /// Sends the replies of a batch. Must be called only when the value that the batch has read or produced is
+    /// chosen.
     ///
-    /// @param question tells the notices of this batch from others
+    /// @param question a unique number, which distinguishes the notices of this batch from those of other batches
     void answer(List<Command> batch, Key key, Execution.Effects effects, long question) {
-        // The search before a namespace changes may have missed a value that is chosen only now.
+        // Before a namespace changes, it is searched for existing keys. That search may have missed a value that is
+        // chosen only now.
         boolean isOpen = execution.isOpen(key) || !site.safeguards.has(Safeguard.SEARCH_AFTER_WRITES);
         Now now = site.step.now();
         long nanos = site.step.runningNanos();
@@ -125,7 +130,7 @@ final class Commands {
             GroupMessage.Waiter waiter = one.submit.waiter();
             if (waiter != null) {
                 blocked.attempted(one.node(), waiter, one.outcome.blocked(), one.submit.client(), now);
-                // Another proposer may have changed the key since the command ran.
+                // Check the key again, because another proposer may have changed it since the command ran.
                 blocked.note(key);
             }
         }
@@ -135,12 +140,12 @@ final class Commands {
         }
     }
 
-    /// The acceptor of this replica has a new value for a key.
+    /// Records that this replica's acceptor has a new value for a key, which may wake blocking commands.
     void changed(Key key) {
         blocked.note(key);
     }
 
-    /// Wakes the blocking commands that would be served now.
+    /// Wakes the blocking commands that would now succeed.
     void endBatch() {
         blocked.wake(execution::openTrial, site.step.now(), site.step::send);
     }

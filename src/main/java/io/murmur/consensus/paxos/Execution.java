@@ -31,22 +31,22 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Runs commands on the private keyspace of a register. Not thread-safe.
+/// Runs Redis commands with the [Engine] on the private keyspace of one [Register]. Not thread-safe.
 ///
-/// Scripts are the only thing that a command reads outside of its register. Those of `SCRIPT LOAD` are in the register
-/// [HiddenKeys#KEYLESS], and those of `EVAL` in the memory of the node.
+/// Scripts are the only data that a command reads outside its register. Scripts from `SCRIPT LOAD` are stored in the
+/// register [HiddenKeys#KEYLESS]. Scripts from `EVAL` are kept in the memory of the node.
 final class Execution {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final String ONE_KEY = "with protocol = paxos a command works on one declared key";
 
-    /// What a command has come to.
+    /// The result of executing a command.
     ///
-    /// @param hasEffect whether it must not run again
-    /// @param blocked what it waits for, if it is a blocking command that has found nothing
+    /// @param hasEffect whether the command has changed or published something, and therefore must not run again
+    /// @param blocked the keys that the command waits for, if it is a blocking command that has found nothing
     record Outcome(Reply reply, boolean hasEffect, @Nullable Blocked blocked) {}
 
-    /// What has to be published or counted when a value is chosen.
+    /// The side effects of a batch, which are published or counted only when its value is chosen.
     record Effects(List<Notice> notices, List<Lookups> lookups) {
         Effects() {
             this(new ArrayList<>(), new ArrayList<>());
@@ -69,19 +69,19 @@ final class Execution {
         this.step = step;
     }
 
-    /// Whether clients may use a key at the moment. They may not while its namespace is being changed.
+    /// Returns whether clients may currently use a key. They may not while the key's namespace is being changed.
     boolean isOpen(Key key) {
         return HiddenKeys.isHidden(key) || settings.surroundings().holds(key);
     }
 
-    /// Whether a key belongs to this group, and not to a namespace that was added later.
+    /// Returns whether a key belongs to this group, rather than to a namespace that was added later.
     boolean isHere(Key key) {
         return isOpen(key) || settings.surroundings().isReserved(key);
     }
 
-    /// Runs an operation, and puts its changes into the register unless it is aborted.
+    /// Runs an operation, and applies its changes to the register unless the operation is aborted.
     ///
-    /// @param token the last fencing token, unless the register has a higher one
+    /// @param token the last fencing token of the group. The register's own last token is used if it is higher
     Outcome run(GroupMessage.Submit submit, Register register, long token, Effects effects) {
         Workspace keys = open(register, token);
         try {
@@ -116,7 +116,8 @@ final class Execution {
         }
     }
 
-    /// Deleting or replacing a collection only marks its pages.
+    /// Returns whether the changes fit into the register once unused pages are removed. Deleting or replacing a
+    /// collection only marks its pages as expired.
     private boolean fitsWithoutGarbage(GroupOperation operation, Map<Key, @Nullable Item> changes, Register register) {
         Register trial = register.copyOfRows();
         changes.forEach(trial::put);
@@ -132,7 +133,7 @@ final class Execution {
                 && command.is(1, "FLUSH");
     }
 
-    /// The changes that belong into the register of a key.
+    /// Returns the changes that belong in the register of `key`. Changes to scripts go to the node's memory instead.
     private Map<Key, @Nullable Item> changesOf(Workspace keys, Key key) {
         Map<Key, @Nullable Item> changes = new LinkedHashMap<>();
         keys.changes().forEach((row, item) -> {
@@ -150,7 +151,8 @@ final class Execution {
         return HiddenKeys.isScript(row) && !key.equals(HiddenKeys.KEYLESS);
     }
 
-    /// Deletes the rows that have expired, and so the pages of deleted collections, level by level.
+    /// Deletes the expired rows of a register. This also deletes the pages of deleted collections, one level at a
+    /// time.
     void expire(Register register, Effects effects) {
         long millis = step.now().wallMillis();
         for (List<Key> ended = register.endedBy(millis); !ended.isEmpty(); ended = register.endedBy(millis)) {
@@ -172,7 +174,7 @@ final class Execution {
         }
     }
 
-    /// Whether an operation names a script that this replica does not have.
+    /// Returns whether an operation refers to a script that this replica does not have.
     boolean lacksScript(GroupOperation operation) {
         Request command = Target.innerOf(operation);
         return (command.is(0, "EVALSHA") || command.is(0, "EVALSHA_RO"))
@@ -194,7 +196,7 @@ final class Execution {
         return item;
     }
 
-    /// A workspace on the value that this replica has accepted. Its changes are dropped.
+    /// Returns a workspace for a dry run on the value that this replica has accepted. Changes to it are discarded.
     Workspace openTrial(Key key) {
         return open(new Register(key, registers.find(key)), 0);
     }
@@ -213,7 +215,7 @@ final class Execution {
                         : item;
             }
 
-            // A script gets the same error for every other key, whether that is in this group or not.
+            // A script gets the same error for every other key, whether or not that key is in this group.
             @Override
             public boolean holds(Key key, Surroundings surroundings) {
                 if (!key.equals(register.key())) {

@@ -12,15 +12,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Lists fences from the pages of a majority. A register on which that majority does not agree is read through the
+/// Lists the fences of a group, which are the highest fencing tokens that its keys have seen. It reads one page of
+/// registers from a majority. If that majority does not agree on a register, the register is read through the
 /// proposer. Not thread-safe.
 public final class FenceListing implements GroupTask.Work {
 
-    /// `KV.FENCES key` reads the page of registers behind a key. Without a key it reads the first page.
-    /// Clients cannot send it.
+    /// The internal command `KV.FENCES [key]`, which reads the page of registers after a key. Without a key, it reads
+    /// the first page. Clients cannot send it.
     ///
-    /// The reply has the last key of the page, or nil behind the last page. Then comes the highest token
-    /// of these registers and the purged ones, and then a key and a token for each fence.
+    /// The reply has three elements:
+    /// 1. the last key of the page, or nil if there are no more pages,
+    /// 2. the highest token of these registers and of all purged registers, and
+    /// 3. a key and a token for each fence.
     public static final String COMMAND = "KV.FENCES";
 
     private static final int PAGE_ROWS = 500;

@@ -10,15 +10,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What a group keeps of all the registers that it has purged.
+/// The information that a group keeps about all the registers that it has purged. It prevents a late command from
+/// running twice, and keeps fencing tokens growing.
 ///
-/// @param marks one for each node, in the order of the nodes
-/// @param token the greatest fencing token that one of the registers had issued, or that a [TokenRaise] has set
+/// @param marks one mark for each node, sorted by node
+/// @param token the highest fencing token that a purged register had issued, or that a [TokenRaise] has set
 record Forgotten(List<Mark> marks, long token) {
 
     static final Forgotten NONE = new Forgotten(List.of(), 0);
 
-    /// The commands of a caller below this number may have run, and so may those of earlier processes of its node.
+    /// Says which commands of a node may already have run: the commands of `caller` with a number less than `below`,
+    /// and all commands of the node's earlier processes.
     record Mark(Caller caller, long below) {
 
         boolean covers(Caller other, long number) {
@@ -36,6 +38,7 @@ record Forgotten(List<Mark> marks, long token) {
         return null;
     }
 
+    /// Returns the union of two histories, which has the higher mark for each node and the higher token.
     Forgotten with(Forgotten other) {
         if (equals(other)) {
             return this;

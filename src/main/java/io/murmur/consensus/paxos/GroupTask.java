@@ -6,20 +6,20 @@ import io.murmur.resp.Reply;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// A request that concerns all registers of a group, and is answered with [Survey]s. It can be repeated, and lives
-/// within one epoch. Not thread-safe.
+/// A request that concerns all registers of a group, such as a listing of keys. It is served with [Survey]s. It is
+/// safe to retry, and it is declined when the epoch changes. Not thread-safe.
 final class GroupTask {
 
     private static final int GIVE_UP_MILLIS = 10_000;
 
-    /// The steps of one kind of request.
+    /// The logic of one kind of request.
     interface Work {
 
-        /// Uses the pages that have arrived, and then starts the next survey or ends the task.
+        /// Processes the pages that have arrived, and then starts the next survey or ends the task.
         void proceed();
     }
 
-    /// The survey that is under way.
+    /// The survey in progress, or null if there is none.
     @Nullable
     Survey survey;
 
@@ -40,7 +40,7 @@ final class GroupTask {
         return isDone;
     }
 
-    /// Whether it works on this or another attempt of a request.
+    /// Returns whether this task is still working on the given request. The attempt number is ignored.
     boolean isFor(GroupMessage.Name name) {
         GroupMessage.Name own = command.submit.name();
         return !isDone && own.caller().equals(name.caller()) && own.number() == name.number();
@@ -70,7 +70,7 @@ final class GroupTask {
         site.step.send(command.node(), command.decided(reply, site.step.runningNanos()));
     }
 
-    /// Has the caller send its request again.
+    /// Ends the task, and tells the caller to send its request again.
     void decline() {
         if (!isDone) {
             isDone = true;

@@ -10,35 +10,41 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/// The durable state of an acceptor beside its rows. Mutable.
+/// The durable state of an acceptor, apart from its rows. Every change is a numbered entry in the node's log, and a
+/// checkpoint stores the whole state. The ledger also has the digests with which replicas compare their registers.
+/// Mutable.
 public final class Ledger {
 
-    /// The hashes of keys are divided into so many ranges, each with a digest.
+    /// The number of ranges into which the key hashes are divided. Each range has its own digest.
     static final int RANGES = 16;
 
     private static final int RANGE_SHIFT = 60;
     private static final int STORED = 0;
     private static final int PLEDGED = 1;
 
-    /// Whether an acceptor remembers all that it has promised and accepted. The order is part of the stored format.
+    /// Whether an acceptor remembers everything that it has promised and accepted. The order of the constants is part
+    /// of the stored format.
     enum Memory {
         WHOLE,
-        /// It is new to its group, its files were lost, or it is being filled.
+        /// The replica is new to its group, has lost its files, or is being filled.
         BLANK,
-        /// Its disk was put back to an earlier state.
+        /// The replica's disk was restored from a backup or rolled back.
         RESTORED
     }
 
-    /// @param filledEpoch the epoch in which it was last filled; 0 if it never was
-    /// @param ceiling no ballot that was promised or accepted is after it
-    /// @param reservedEra an era is reserved at a majority before any ballot has it
+    /// The part of the acceptor's state that applies to all keys.
+    ///
+    /// @param filledEpoch the epoch in which the replica was last filled, or 0 if it never was
+    /// @param ceiling an upper bound for all ballots that the acceptor has promised or accepted
+    /// @param reservedEra the highest reserved era. An era is reserved at a majority before any ballot uses it
     record Pledges(Memory memory, long filledEpoch, Ballot ceiling, long reservedEra, Forgotten forgotten) {
 
         Pledges with(Memory other, long epoch) {
             return new Pledges(other, epoch, ceiling, reservedEra, forgotten);
         }
 
-        /// The same with the greater of each.
+        /// Returns this state with the ceiling, the reserved era and the purge history raised to at least the given
+        /// values.
         Pledges atLeast(Ballot ballot, long era, Forgotten more) {
             return new Pledges(
                     memory, filledEpoch, ceiling.max(ballot), Math.max(reservedEra, era), forgotten.with(more));
@@ -52,12 +58,14 @@ public final class Ledger {
     private long newestMillis;
     private boolean hasGap;
 
-    /// @param isVoter whether the group is as new as the replica
+    /// Creates the ledger of an empty replica.
+    ///
+    /// @param isVoter whether the replica may vote at once, because the group is as new as the replica
     public Ledger(boolean isVoter) {
         this.pledges = new Pledges(isVoter ? Memory.WHOLE : Memory.BLANK, 0, Ballot.NONE, 0, Forgotten.NONE);
     }
 
-    /// Reads a checkpoint.
+    /// Reads a ledger from a checkpoint.
     public Ledger(BytesReader in) {
         this.entries = in.varint();
         this.newestMillis = in.varint();
@@ -65,7 +73,7 @@ public final class Ledger {
         Arrays.setAll(digests, _ -> in.i64());
     }
 
-    /// Returns what writes the current state, on any thread.
+    /// Returns a writer for a copy of the current state. The writer may run on any thread.
     public Consumer<BytesWriter> checkpoint() {
         long count = entries;
         long millis = newestMillis;
@@ -81,27 +89,27 @@ public final class Ledger {
         return pledges;
     }
 
-    /// How many entries were written since the replica was created.
+    /// Returns the number of entries that have been written since the replica was created.
     public long entries() {
         return entries;
     }
 
-    /// When the last register was stored; 0 if none was.
+    /// Returns the wall time at which a register was last stored, or 0 if none was.
     public long newestMillis() {
         return newestMillis;
     }
 
-    /// Whether entries are missing between the checkpoint and the log.
+    /// Returns whether entries are missing between the checkpoint and the log.
     public boolean hasGap() {
         return hasGap;
     }
 
-    /// Whether the disk comes from a backup, and the replica has not been filled since.
+    /// Returns whether the disk was restored from a backup or rolled back, and the replica has not been filled since.
     public boolean isRestored() {
         return pledges.memory() == Memory.RESTORED;
     }
 
-    /// For each range, the XOR of a hash of each register's key and ballot.
+    /// Returns the digest of each range. It is the XOR of the hashes of key and ballot of all registers in the range.
     List<Long> digests() {
         return Arrays.stream(digests).boxed().toList();
     }
@@ -110,16 +118,16 @@ public final class Ledger {
         return (int) (key.hash() >>> RANGE_SHIFT);
     }
 
-    /// The place before the keys of a range.
+    /// Returns the position just before the first key of a range.
     static Key startOf(int range) {
         return Key.beforeHash((long) range << RANGE_SHIFT);
     }
 
-    /// Notes that a register is replaced, and returns what writes that entry. The entry has the change of the digest,
-    /// so that a replay reads no rows.
+    /// Records that a register is replaced, and returns a writer for the log entry. The entry contains the change of
+    /// the digest, so that a replay does not have to read rows.
     ///
-    /// @param before the ballot that the register has had
-    /// @param proposal [Proposal#NONE] if the register is removed
+    /// @param before the previous ballot of the register
+    /// @param proposal the new proposal, or [Proposal#NONE] if the register is removed
     Consumer<BytesWriter> store(Key key, Ballot before, Proposal proposal, long wallMillis) {
         long number = ++entries;
         long change = before.digestWith(key) ^ proposal.ballot().digestWith(key);
@@ -132,19 +140,19 @@ public final class Ledger {
                 .i64(change));
     }
 
-    /// Replaces the pledges, and returns what writes that entry.
+    /// Replaces the acceptor state, and returns a writer for the log entry.
     Consumer<BytesWriter> pledge(Pledges next) {
         long number = ++entries;
         pledges = next;
         return out -> write(next, out.varint(number).u8(PLEDGED));
     }
 
-    /// Notes that the disk may have forgotten something, and returns what writes that entry.
+    /// Records that the disk may have lost promises or values, and returns a writer for the log entry.
     public Consumer<BytesWriter> suspend() {
         return pledge(pledges.with(Memory.RESTORED, 0));
     }
 
-    /// Reads an entry of the log. The checkpoint may include it already.
+    /// Applies an entry of the log, unless the checkpoint already includes it.
     public void replay(BytesReader in) {
         long number = in.varint();
         if (number > entries) {
@@ -161,7 +169,7 @@ public final class Ledger {
         }
     }
 
-    /// Hands over the registers that the replay has changed.
+    /// Passes the registers that the replay has changed to `taker`, and drops them from this ledger.
     void takeReplayed(BiConsumer<Key, Proposal> taker) {
         replayed.forEach(taker);
         replayed.clear();

@@ -13,8 +13,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Answers one [GroupOperation.Walk] from the pages of a majority. A key on which that majority does not agree, or
-/// which has expired, is read through the proposer. Not thread-safe.
+/// Lists or counts the keys of a group for one [GroupOperation.Walk], as `SCAN`, `KEYS` and `DBSIZE` require. It
+/// reads pages of registers from a majority. A key is read through the proposer if that majority does not agree on
+/// it, or if it has expired. Not thread-safe.
 final class Listing implements GroupTask.Work {
 
     private static final int PAGE_ROWS_MIN = 250;
@@ -31,7 +32,7 @@ final class Listing implements GroupTask.Work {
     private final List<Reply> keys = new ArrayList<>();
     private final long[] counts = new long[Key.DATABASES];
 
-    /// The registers of the current page, and whether each has a key.
+    /// The registers of the current page. The value says whether the client's key exists in that register.
     private final NavigableMap<Key, Boolean> page = new TreeMap<>();
 
     private Key at;

@@ -29,17 +29,19 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Sends the commands of a node's clients to a proposer of a group, and again until they are answered. It keeps
-/// only the order of one connection on one key. Not thread-safe.
+/// Sends the commands of a node's clients to a proposer of one group, and retries them until they have a reply or
+/// time out. It preserves the order of commands only for the same connection and the same key. Not thread-safe.
 ///
-/// All callers choose the first voter that answers, so that one proposer has all commands for a key. If it falls
-/// silent, the next voter gets the same commands under the same names, and each takes effect once.
+/// All callers choose the first responsive voter, so that one proposer gets all commands for a key. If that proposer
+/// stops responding, the next voter gets the same commands with the same numbers, and each command still takes effect
+/// only once.
 ///
-/// A command that has timed out may still be chosen. So the caller then writes a *fence* into its register: a floor
-/// above the command's number. Until that is done, all commands for the key carry the floor too.
+/// A write that has timed out may still be chosen later. The caller therefore writes a *barrier* to the write's
+/// register. The barrier raises the lowest command number that the register accepts from this caller above the number
+/// of that write. Until the barrier is chosen, all commands for the key raise that number too.
 public final class PaxosCaller implements Requester {
 
-    /// No client has this id or connection.
+    /// The request id and connection id of a barrier. No client uses this value.
     private static final long FENCE_ID = Long.MIN_VALUE;
 
     private static final int FENCE_MILLIS = 3_000;
@@ -48,13 +50,13 @@ public final class PaxosCaller implements Requester {
     private static final long NANOS_PER_MICRO = 1_000;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    /// See `GroupCaller`.
+    /// The range of the offset that [#startAbove] adds to a new start number. See `GroupCaller`.
     private static final long START_SPREAD = 1 << 20;
 
-    /// The commands of one connection for one key.
+    /// Identifies the commands of one connection for one key, which are sent one at a time.
     private record Sequence(long connection, Key key) {}
 
-    /// A command without an answer.
+    /// A command that is waiting for its reply.
     private static final class Open {
         private final GroupRequest call;
         private final GroupMessage.@Nullable Waiter waiter;
@@ -62,16 +64,17 @@ public final class PaxosCaller implements Requester {
         private final long untilNanos;
         private final Target target;
 
-        /// The next command of its connection for the same key, which is sent when this one has ended.
+        /// The next command of the same connection for the same key. It is sent when this command has ended.
         private @Nullable Open next;
 
+        /// Whether this command is waiting for an earlier command of its connection to end.
         private boolean isHeld;
         private int attempt;
 
-        /// How many attempts were left unanswered. They may take effect.
+        /// The number of attempts that got no reply. These attempts may still take effect.
         private int unanswered;
 
-        /// Null while it waits to be sent again.
+        /// The node that got the last attempt, or null while the command is waiting to be sent.
         private @Nullable NodeId proposer;
 
         private long sentNanos;
@@ -97,15 +100,15 @@ public final class PaxosCaller implements Requester {
     private final PaxosMeter meter;
     private final BlockedCalls blocked;
 
-    /// In the order of their numbers.
+    /// The pending commands, in the order of their numbers.
     private final LinkedHashMap<Long, Open> open = new LinkedHashMap<>();
 
     private final LookupTable<Sequence, Open> lastOfSequence = new LookupTable<>();
 
-    /// The keys that need a fence, each with the number of the command that writes it.
+    /// The keys that need a barrier, each with the number of the command that writes the barrier.
     private final Map<Key, Long> fences = new TreeMap<>();
 
-    /// The voters that cannot serve this group, each with the time until which they are passed over.
+    /// The voters that cannot serve this group, each with the time until which it is skipped.
     private final Map<NodeId, Long> avoided = new TreeMap<>();
 
     private final LinkedHashSet<List<Long>> announced = new LinkedHashSet<>();
@@ -164,13 +167,14 @@ public final class PaxosCaller implements Requester {
         if (earlier == null) {
             send(one, step);
         } else {
-            // The earlier read may be sent again, and would then see a later value than this one.
+            // Hold the command back. The earlier one may be a read that is retried, and would then see a newer value
+            // than this one.
             earlier.next = one;
             one.isHeld = true;
         }
     }
 
-    /// Returns the command that has waited for one that has ended; null if there is none.
+    /// Releases and returns the command that was waiting for `ended`, or returns null if there is none.
     private @Nullable Open release(Open ended, CallerStep step) {
         Open next = ended.next;
         if (next == null) {
@@ -196,7 +200,8 @@ public final class PaxosCaller implements Requester {
                         name, oldest().number, 0, mustBeStored(one), call.client(), one.waiter, call.operation()));
     }
 
-    /// Whether an unanswered attempt, of this command or of an abandoned one, could otherwise run after it.
+    /// Returns whether the proposer must record this command in the register even if it changes nothing. Otherwise an
+    /// unanswered attempt of this command, or of a command that has timed out, could run after it.
     private boolean mustBeStored(Open one) {
         Target target = one.target;
         return fences.containsKey(target.key())
@@ -209,7 +214,7 @@ public final class PaxosCaller implements Requester {
         return open.values().iterator().next();
     }
 
-    /// The first voter that is expected to answer; null if there is none.
+    /// Returns the first voter that is expected to reply, or null if there is none.
     private @Nullable NodeId best(CallerStep step) {
         for (NodeId voter : voters) {
             Long until = avoided.get(voter);
@@ -237,7 +242,7 @@ public final class PaxosCaller implements Requester {
         switch (message) {
             case GroupMessage.Decided decided -> {
                 Open one = find(decided.name());
-                // A read has no effect, so the answer to any attempt will do.
+                // A read has no effect, so the reply to any of its attempts is valid.
                 if (one != null && (one.target.use() == Target.Use.READ || isLastAttempt(one, decided.name()))) {
                     answer(one, from, decided, step);
                 }
@@ -262,7 +267,8 @@ public final class PaxosCaller implements Requester {
         return name.caller().equals(self) ? open.get(name.number()) : null;
     }
 
-    /// An earlier attempt may have changed nothing, while the last one may still do so.
+    /// Returns whether `name` is the command's latest attempt. The reply to an earlier attempt is not final: that
+    /// attempt may have changed nothing, while the latest attempt may still change something.
     private static boolean isLastAttempt(Open one, GroupMessage.Name name) {
         return one.attempt == name.attempt() && one.proposer != null;
     }
@@ -308,7 +314,8 @@ public final class PaxosCaller implements Requester {
         return new Served(proposer, nanos, Math.max(0, nanos - ranNanos - roundNanos), ranNanos, linkNanos, rounds);
     }
 
-    /// The network may deliver a message twice.
+    /// Delivers published messages and keyspace events to the subscribers. It drops duplicates, which the network can
+    /// cause.
     private void deliver(GroupMessage.Announced notices, CallerStep step) {
         if (announced.add(List.of(notices.term(), notices.index()))) {
             notices.notices().forEach(step::deliver);
@@ -318,8 +325,8 @@ public final class PaxosCaller implements Requester {
         }
     }
 
-    /// Continues under a start number above that of an earlier process. No register would recognise the open
-    /// commands under their new names, so they are given up.
+    /// Switches to a start number above `start`, which an earlier process of this node has used. The pending commands
+    /// fail, because no register would recognize them under the new start number.
     private void startAbove(long start, CallerStep step) {
         self = new Caller(self.node(), start + 1 + self.start() % START_SPREAD);
         List<Open> all = List.copyOf(open.values());
@@ -329,7 +336,8 @@ public final class PaxosCaller implements Requester {
 
     @Override
     public void tick(CallerStep step) {
-        // Commands time out in the order of their numbers, so the floor passes each of them at once.
+        // Commands time out in the order of their numbers. The lowest pending number thus passes each of them
+        // immediately.
         while (!open.isEmpty() && isOverdue(oldest(), step)) {
             giveUp(open.pollFirstEntry().getValue(), step);
         }
@@ -354,8 +362,9 @@ public final class PaxosCaller implements Requester {
         return step.now().hasReached(one.untilNanos + (isBusy ? settings.busyMillisMax() * NANOS_PER_MILLI : 0));
     }
 
-    /// Silence has to last for two ticks. After a pause of this process, the replies may only be waiting to be
-    /// read.
+    /// Returns whether a command should move to another proposer, because its proposer is silent, unreachable or no
+    /// longer a voter. The silence must last for two ticks, because after a pause of this process the replies may
+    /// simply be unread.
     private boolean isTakenOver(Open one, NodeId proposer, CallerStep step) {
         int doublings = Math.min(one.unanswered + (step.isDelayed(proposer) ? 1 : 0), DOUBLINGS_MAX);
         boolean isSilent =
@@ -371,7 +380,8 @@ public final class PaxosCaller implements Requester {
         return isTaken;
     }
 
-    /// A message may be lost. If that seems to happen twice, the proposer may be cut off from the other replicas.
+    /// Returns whether a reply is overdue, so that a message was probably lost. If this happens twice, the
+    /// proposer is skipped for a while, because it may be cut off from the other replicas.
     private boolean isLost(Open one, NodeId proposer, CallerStep step) {
         boolean isLost = !step.isDelayed(proposer)
                 && step.now()
@@ -384,7 +394,9 @@ public final class PaxosCaller implements Requester {
         return isLost;
     }
 
-    /// @param one it is no longer open
+    /// Reports to the client that a command has no reply, and writes a barrier if the command may still take effect.
+    ///
+    /// @param one a command that has already been removed from the pending commands
     private void giveUp(Open one, CallerStep step) {
         boolean mayHaveRun = one.unanswered > 0 || one.proposer != null;
         release(one, step);

@@ -10,7 +10,7 @@ import io.murmur.machine.Message;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// The messages of Paxos as bytes.
+/// Encodes and decodes the messages that Paxos replicas send to each other.
 public final class PaxosFormat {
 
     private static final int READ = 1;
@@ -125,11 +125,11 @@ public final class PaxosFormat {
                         in.u8() != 0,
                         in.u8() != 0,
                         Stream.generate(in::i64).limit(Ledger.RANGES).toList());
-            default -> throw new MalformedBytes("no message of Paxos has the number " + kind);
+            default -> throw new MalformedBytes("a Paxos message has the unknown type " + kind);
         };
     }
 
-    /// A key, or the place before a hash.
+    /// Reads a position in the key order, which is either a key or the position just before a hash.
     private static Key readPlace(BytesReader in) {
         long hash = in.i64();
         byte[] bytes = in.bytes();

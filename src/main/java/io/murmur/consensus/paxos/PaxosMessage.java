@@ -5,85 +5,89 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import java.util.List;
 
-/// What the replicas of a group send each other. Any message may be lost, late or duplicated.
+/// The messages that the replicas of a Paxos group send to each other. Any message may be lost, delayed or
+/// duplicated.
 sealed interface PaxosMessage extends Message {
 
-    /// A message that a replica in another epoch ignores.
+    /// A message that carries the sender's epoch. A replica that is in another epoch ignores it.
     sealed interface InEpoch extends PaxosMessage {
         long epoch();
     }
 
-    /// A request about one register. The answer has the same `question`.
+    /// A request to an acceptor about one register. The reply has the same `question`.
     sealed interface Ask extends InEpoch {
         long question();
 
         Key key();
     }
 
+    /// An acceptor's reply to an [Ask].
     sealed interface Answer extends PaxosMessage {
         long question();
     }
 
-    /// Asks for the accepted ballot, and changes nothing.
+    /// Asks for the ballot that the acceptor has accepted. It changes nothing.
     record Read(long question, long epoch, Key key) implements Ask {}
 
-    /// Asks for the promise to accept no earlier ballot.
+    /// Asks the acceptor to promise that it will accept no earlier ballot.
     ///
     /// @param known the ballot of the value that the proposer already has
     record Prepare(long question, long epoch, Key key, Ballot ballot, Ballot known) implements Ask {}
 
-    /// Asks an acceptor to store a proposal.
+    /// Asks the acceptor to store a proposal.
     ///
-    /// @param writer the `NOLOOP` connection whose commands alone lead to this version of the register, or 0
+    /// @param writer the `NOLOOP` connection whose commands alone have produced this version of the register, or 0
     record Accept(long question, long epoch, Key key, Proposal proposal, long writer) implements Ask {
         public Accept(long question, long epoch, Key key, Proposal proposal) {
             this(question, epoch, key, proposal, 0);
         }
     }
 
-    /// Answers [Read].
+    /// The reply to [Read].
     record Holds(long question, Ballot accepted) implements Answer {}
 
-    /// Answers [Prepare].
+    /// The reply to a successful [Prepare].
     ///
-    /// @param newer the accepted proposal if it is after the known one; else [Proposal#NONE]
+    /// @param newer the accepted proposal if it is later than the one that the proposer knows, otherwise
+    ///     [Proposal#NONE]
     record Promised(long question, Proposal newer, Forgotten forgotten) implements Answer {}
 
-    /// Answers [Accept].
+    /// The reply to a successful [Accept].
     record Accepted(long question) implements Answer {}
 
-    /// The acceptor has promised a later ballot.
+    /// The reply to a [Prepare] or an [Accept] if the acceptor has promised a later ballot.
     record Refused(long question, Ballot promised) implements Answer {}
 
-    /// All replicas have accepted an empty register under this ballot, so each may remove it. It has no answer.
+    /// Tells a replica to remove an empty register, which all replicas have accepted under this ballot. It has no
+    /// reply.
     record Purge(long epoch, Key key, Ballot ballot, Forgotten forgotten) implements InEpoch {}
 
-    /// What an acceptor makes durable before it reads a page.
+    /// The state that an acceptor must persist before it replies with a page.
     ///
-    /// @param reserved an era that may be used from now on
-    /// @param active the acceptor refuses the ballots of earlier eras
+    /// @param reserved an era that ballots may use from now on
+    /// @param active the acceptor must refuse the ballots of all eras before this one
     record Terms(long reserved, long active, Forgotten forgotten) {
         static final Terms NONE = new Terms(0, 0, Forgotten.NONE);
     }
 
     /// Asks for a page of registers.
     ///
-    /// @param rows none if it is no [page][WantedRows#isPage]
+    /// @param rows the registers to return. No registers are returned if this is not a [page][WantedRows#isPage]
     record AskPage(long question, long epoch, Terms terms, WantedRows rows, boolean withValues) implements InEpoch {}
 
-    /// A register in a page. Its state is empty unless values were asked for.
+    /// One register in a page. The state of its proposal is empty unless the request asked for values.
     record Listed(Key key, Proposal proposal) {}
 
-    /// Answers [AskPage].
+    /// The reply to [AskPage].
     ///
-    /// @param era the greatest one that the acceptor knows
-    /// @param registers in the order of their keys. Only the last page has none
+    /// @param era the highest era that the acceptor knows
+    /// @param registers the registers in key order. Only the last page is empty
     record Page(long question, boolean isVoter, long era, Forgotten forgotten, List<Listed> registers)
             implements PaxosMessage {}
 
-    /// The digests of all registers of a voter, see [Ledger#digests].
+    /// The digests of all registers of a voter. See [Ledger#digests].
     ///
-    /// @param isQuestion whether the receiver answers with its own
+    /// @param isQuestion whether the receiver should reply with its own digests
     /// @param isSweeping whether the sender is repairing itself
     record Summary(long epoch, boolean isQuestion, boolean isSweeping, List<Long> digests) implements InEpoch {}
 }

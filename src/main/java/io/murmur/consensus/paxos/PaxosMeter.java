@@ -1,20 +1,20 @@
 package io.murmur.consensus.paxos;
 
-/// Counts what proposers and callers do.
+/// Counts the events of Paxos replicas and callers, for metrics.
 @FunctionalInterface
 public interface PaxosMeter {
 
-    /// What is counted. The names of the rounds are labels of a metric.
+    /// The events that are counted. The names of the three kinds of round are also the values of a metric label.
     enum Event {
-        /// A round that reads.
+        /// A proposer has started a read round.
         READ,
         PREPARE,
         ACCEPT,
-        /// An acceptor has refused a round, since it has promised a later ballot.
+        /// An acceptor has refused a round because it has promised a later ballot.
         CONFLICT,
-        /// A caller has sent a command to another proposer, since the first one was silent or unreachable.
+        /// A caller has sent a command to another proposer because the first proposer was silent or unreachable.
         TAKEOVER,
-        /// A replica has copied a register that it lacked, or has had it decided again.
+        /// A replica has copied a register that it lacked, or has had the register decided again.
         REPAIR,
         /// A replica has removed the register of a deleted key.
         PURGE

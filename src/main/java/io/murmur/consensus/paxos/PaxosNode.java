@@ -9,16 +9,17 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What the replicas of all Paxos groups on one node share. Not thread-safe.
+/// The state that all Paxos replicas on one node share: the memory limits for sweeps and for large rounds, and the
+/// cache of scripts. Not thread-safe.
 public final class PaxosNode {
 
-    /// So many sweeps have a page under way. A page has up to a few megabytes.
+    /// The maximum number of sweeps that have a page in flight. A page can be a few megabytes.
     private static final int TURNS = 16;
 
-    /// A sweep that is stuck loses its turn after this time.
+    /// A sweep that is stuck loses its permit for a page after this time.
     private static final int TURN_MILLIS = 2_000;
 
-    /// Rounds on large registers wait while the open ones hold this much.
+    /// New rounds on large registers wait while the running rounds on large registers hold this number of bytes.
     static final long ROUND_BYTES_MAX = 8 << 20;
 
     private static final long SCRIPT_BYTES_MAX = 8 << 20;
@@ -30,20 +31,24 @@ public final class PaxosNode {
 
     private final Map<Sweep, Long> turns = new LinkedHashMap<>();
 
-    /// The hidden rows of the scripts that have run here. In a register, a script of `EVAL` would outlive the key.
+    /// The hidden rows of the scripts that have run on this node. They are not stored in the register of the script's
+    /// key, because a script from `EVAL` would then outlive that key.
     private final LookupTable<Key, Item> scripts = new LookupTable<>();
 
     private long scriptBytes;
     private final LinkedHashMap<Long, LargeRound> largeRounds = new LinkedHashMap<>();
     private long roundBytes;
 
-    /// @param table tells where the key of a command is
+    /// Creates the shared state of one node.
+    ///
+    /// @param table the command table, which says where the key of a command is
     public PaxosNode(CommandTable table, PaxosSettings settings) {
         this.table = table;
         this.settings = settings;
     }
 
-    /// A round stops counting after a while, since its replica may have been dropped.
+    /// Returns whether another round on a large register may start. A running round stops counting after a timeout,
+    /// because its replica may have been dropped.
     boolean hasRoomForLargeRound(Now now) {
         while (!largeRounds.isEmpty()
                 && now.hasReached(largeRounds.firstEntry().getValue().untilNanos())) {
@@ -80,7 +85,9 @@ public final class PaxosNode {
         return scripts.get(row);
     }
 
-    /// @param item null to remove the row
+    /// Caches or removes the row of a script.
+    ///
+    /// @param item the content of the row, or null to remove the row
     void putScript(Key row, @Nullable Item item) {
         if (scriptBytes > SCRIPT_BYTES_MAX) {
             forgetScripts();

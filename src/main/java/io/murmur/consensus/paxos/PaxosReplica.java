@@ -20,16 +20,19 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// One replica of a group: an acceptor and a proposer for all its keys. It passes messages to its parts, and holds
-/// back those that wait for the disk. Not thread-safe.
+/// One replica of a Paxos group, which is both an [Acceptor] and a [Proposer] for all keys of the group. It is a pure
+/// state machine that the shard calls. Not thread-safe.
+///
+/// This class routes each message to the part that handles it. It also holds back replies until the log is synced,
+/// and parks requests until their rows have been read from disk.
 public final class PaxosReplica {
 
     private static final int ASK_EVERY_TICKS = 3;
 
-    /// An answer that is sent when so many entries of the ledger are on the disk.
+    /// A reply that is sent when the first `entries` entries of the ledger are on disk.
     private record Deferred(NodeId to, Message answer, long entries) {}
 
-    /// Work that waits for rows from the disk.
+    /// Work that is waiting for rows to be read from disk.
     private record Parked(WantedRows rows, Runnable work) {}
 
     private final Site site;
@@ -46,6 +49,7 @@ public final class PaxosReplica {
     private final List<GroupTask> tasks = new ArrayList<>();
     private final ArrayDeque<Deferred> deferred = new ArrayDeque<>();
     private final ArrayDeque<Parked> parked = new ArrayDeque<>();
+    /// The number of ledger entries that are on disk.
     private long synced;
 
     public PaxosReplica(PaxosSupplies supplies, Replicas replicas, PaxosStep step) {
@@ -68,12 +72,13 @@ public final class PaxosReplica {
         this.cleanup = new Cleanup(site, registers, acceptor, proposer);
     }
 
-    /// Whether it has recovered from any loss of data, durably.
+    /// Returns whether this replica votes. It does when it has recovered from any loss of data, and that recovery is
+    /// on disk.
     public boolean isVoter() {
         return acceptor.isVoter() && upkeep.isDurable(synced);
     }
 
-    /// The private keyspace in the row of a key.
+    /// Returns the private keyspace that is stored in the row of a key.
     public static StoredKeys contentOf(Key key, Row row) {
         return new Register(key, Proposal.of(row))::find;
     }
@@ -133,6 +138,7 @@ public final class PaxosReplica {
         return answer;
     }
 
+    /// Sends an acceptor's reply as soon as all ledger entries written so far are on disk.
     private void sendWhenDurable(NodeId to, Message answer) {
         if (ledger.entries() <= synced || !site.safeguards.has(Safeguard.ANSWER_AFTER_SYNC)) {
             site.step.send(to, answer);
@@ -141,7 +147,8 @@ public final class PaxosReplica {
         }
     }
 
-    /// So many entries of the ledger are on the disk.
+    /// Records that the first `entries` entries of the ledger are on disk, and sends the replies that waited for
+    /// them.
     public void synced(long entries) {
         synced = entries;
         while (!deferred.isEmpty() && deferred.getFirst().entries() <= synced) {
@@ -156,12 +163,12 @@ public final class PaxosReplica {
         if (!acceptor.isVoter() || !site.reachesMajority()) {
             site.step.send(command.node(), new GroupMessage.Declined(submit.name(), false, null));
         } else if (Target.isOfGroup(submit.operation())) {
-            // The caller takes the answer to any attempt of a read.
+            // Do not start a second task for a retry. The caller accepts the reply to any attempt of a read.
             if (tasks.stream().noneMatch(task -> task.isFor(submit.name()))) {
                 tasks.add(new GroupTask(site, command, task -> workFor(submit.operation(), task)));
             }
         } else if (target.use() != Target.Use.WRITE && execution.lacksScript(submit.operation())) {
-            // This replica may have missed the SCRIPT LOAD.
+            // This replica may have missed the SCRIPT LOAD, so read the register of the scripts first.
             proposer.read(HiddenKeys.KEYLESS, scripts -> {
                 if (scripts != null) {
                     proposer.submit(target.key(), command);
@@ -185,7 +192,8 @@ public final class PaxosReplica {
                 : new TokenRaise(site, task, request.number(1));
     }
 
-    /// Runs work now, or again when the rows are loaded that it needs.
+    /// Runs work immediately. If the work needs rows that are not in memory, it runs again when they have been
+    /// loaded.
     private void runInMemory(Runnable work) {
         try {
             work.run();
@@ -195,9 +203,9 @@ public final class PaxosReplica {
         }
     }
 
-    /// Rows have arrived from the disk.
+    /// Resumes the work whose rows have been read from disk.
     ///
-    /// @return false if the batch had no room for all the work that waited for them
+    /// @return false if the batch became full before all such work had run
     public boolean loaded() {
         for (int left = parked.size(); left > 0; left--) {
             if (!site.step.hasRoom()) {
@@ -213,14 +221,14 @@ public final class PaxosReplica {
         return true;
     }
 
-    /// Whether work waits for a page of rows.
+    /// Returns whether any work is waiting for a page of rows.
     public boolean waitsForPage() {
         return parked.stream().anyMatch(one -> one.rows().isPage());
     }
 
     // Time.
 
-    /// Begins what the messages of this batch have made possible.
+    /// Starts the rounds and the other work that the messages of this batch have made possible.
     public void endBatch() {
         upkeep.proceed();
         cleanup.proceed();
@@ -247,7 +255,7 @@ public final class PaxosReplica {
         tasks.forEach(GroupTask::tick);
     }
 
-    /// Starts the background work: expiry, purges and repairs. Call it about once a second.
+    /// Starts the background work: expiry, purges and repairs. Must be called about once a second.
     public void look() {
         acceptor.age();
         cleanup.look();
@@ -256,7 +264,7 @@ public final class PaxosReplica {
 
     // Moves, starts and recovery.
 
-    /// The partition map has changed. This replica is still among the replicas.
+    /// Applies a new partition map in which this node still has a replica of the group.
     public void follow(Replicas next) {
         boolean isNew = next.epoch() != site.epoch() || !next.all().equals(site.all());
         site.follow(next);
@@ -269,31 +277,32 @@ public final class PaxosReplica {
         }
     }
 
-    /// This node has no replica any more.
+    /// Stops the running sweep, because the partition map has removed this replica.
     public void leave() {
         upkeep.cancel();
     }
 
-    /// Whether a move may go to its next stage. If not, the replica works on that.
+    /// Returns whether the move of this group may advance to its next stage. If not, the replica starts the necessary
+    /// work.
     public boolean hasCaughtUp() {
         return upkeep.hasCaughtUp() && upkeep.isDurable(synced);
     }
 
-    /// Whether it has learned what it missed while the node was down.
+    /// Returns whether the replica has received what it missed while the node was down.
     public boolean isUpToDate() {
         return upkeep.isUpToDate() && isVoter();
     }
 
-    /// Requests missed writes, and returns whether it is making progress. Call it ten times a second.
+    /// Requests missed writes, and returns whether the replica is making progress. Must be called ten times a second.
     ///
-    /// @param stalled how many calls in a row have returned false
+    /// @param stalled the number of consecutive earlier calls that have returned false
     public boolean catchUp(int stalled) {
         return upkeep.catchUp(stalled % ASK_EVERY_TICKS == 0);
     }
 
-    /// An operator has declared all data lost but that of some nodes.
+    /// Starts or ends a recovery, in which an operator has declared the data of all but some nodes lost.
     ///
-    /// @param left null when that recovery has filled this node
+    /// @param left the surviving nodes, or null when the recovery has filled this node
     public void recover(@Nullable Set<NodeId> left) {
         upkeep.recover(left);
     }

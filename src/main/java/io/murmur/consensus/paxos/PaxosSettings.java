@@ -1,11 +1,11 @@
 package io.murmur.consensus.paxos;
 
-/// Times and sizes of a [PaxosReplica]. No guarantee depends on them.
+/// The timeouts and sizes of a [PaxosReplica]. No guarantee depends on them.
 ///
-/// @param resendMillis after which an unanswered request is first sent again
-/// @param purgeMillis how long the register of a deleted key is kept. Callers should have given up their commands by
-///     then, since a purge makes the group drop older ones
-/// @param pageRows the most registers in a page of a [Sweep]
+/// @param resendMillis the time after which a request without a reply is first sent again
+/// @param purgeMillis how long the register of a deleted key is kept. Pending commands should have timed out by then,
+///     because after a purge the group drops commands with lower numbers
+/// @param pageRows the maximum number of registers in one page of a [Sweep]
 public record PaxosSettings(int resendMillis, int purgeMillis, int pageRows) {
 
     public static final PaxosSettings DEFAULT = new PaxosSettings(100, 15_000, 500);

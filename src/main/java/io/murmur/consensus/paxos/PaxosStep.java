@@ -8,44 +8,46 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import java.util.function.Consumer;
 
-/// What a [PaxosReplica] sees and does.
+/// The interface through which a [PaxosReplica] reaches the outside world: the clock, the network, the log and the
+/// disk.
 public interface PaxosStep extends PaxosMeter {
 
     Now now();
 
-    /// The monotonic time, which goes on during a long command.
+    /// Returns the current monotonic time. Unlike [#now], it advances during a long command.
     long runningNanos();
 
-    /// When the message that is being handled reached this node.
+    /// Returns the time at which the message that is being handled reached this node.
     long arrivedNanos();
 
-    /// Whether a node was heard from lately.
+    /// Returns whether a node has been heard from recently.
     boolean isReachable(NodeId node);
 
-    /// Sends a message, also to this node itself.
+    /// Sends a message to a node, which may be this node.
     void send(NodeId to, Message message);
 
     /// Sends a message to all nodes.
     void announce(Message message);
 
-    /// This replica has stored another value of a key. See [io.murmur.engine.keyspace.Surroundings#changed].
+    /// Reports that this replica has stored a new value for a key. See
+    /// [io.murmur.engine.keyspace.Surroundings#changed].
     default void changed(Key key, long writer) {}
 
     /// Adds a record to the log.
     void write(Consumer<BytesWriter> record);
 
-    /// Whether another register may be written before the log is synced.
+    /// Returns whether the current batch may write another register before the log is synced.
     boolean hasRoom();
 
-    /// Has rows read from the disk. [PaxosReplica#loaded] says when they are there.
+    /// Starts reading rows from disk. [PaxosReplica#loaded] is called when they are in memory.
     void load(WantedRows wanted);
 
-    /// False if [#load] has ended for these rows.
+    /// Returns whether a [#load] of these rows is still running.
     boolean isLoading(WantedRows wanted);
 
-    /// Whether the rate at which this node copies groups allows another page.
+    /// Returns whether this node's rate limit for copying groups allows another page.
     boolean mayCopy();
 
-    /// A page of this size has arrived for a replica that moves to this node.
+    /// Counts a page against that rate limit. It is called for a replica that is moving to this node.
     void copied(long bytes);
 }

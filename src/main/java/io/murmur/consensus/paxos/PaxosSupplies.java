@@ -6,9 +6,9 @@ import io.murmur.engine.Engine;
 import io.murmur.machine.NodeId;
 import java.util.random.RandomGenerator;
 
-/// What a [PaxosReplica] works with.
+/// The dependencies of a [PaxosReplica].
 ///
-/// @param rows as of the checkpoint from which `ledger` was read
+/// @param rows the rows of the group, as of the checkpoint from which `ledger` was read
 public record PaxosSupplies(
         NodeId self,
         PaxosNode node,

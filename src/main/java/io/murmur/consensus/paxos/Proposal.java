@@ -7,12 +7,14 @@ import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Value;
 import org.jspecify.annotations.Nullable;
 
-/// A value of a register with its ballot. An acceptor stores the last one that it accepted as the row of the key.
+/// A value of a register together with its ballot. An acceptor stores the last proposal that it accepted as the row
+/// of the key.
 ///
-/// @param version counts the proposals that lead to this one. Only operators look at it
-/// @param expiresAt the expiry time of the client's key; 0 if the key does not exist
-/// @param dueMillis when something in the register expires, or when an empty register may be purged
-/// @param state the encoded rows of the key and the replies that callers may ask for again
+/// @param version the number of proposals that have led to this one. It is shown to operators, and Paxos does not
+///     order proposals by it
+/// @param expiresAt the expiry time of the client's key, or 0 if the key does not exist
+/// @param dueMillis the time at which something in the register expires, or at which an empty register may be purged
+/// @param state the encoded rows of the key, and the replies that callers may request again
 record Proposal(Ballot ballot, long version, long expiresAt, long dueMillis, Value state) {
 
     static final Proposal NONE = new Proposal(Ballot.NONE, 0, 0, Item.NEVER, Value.EMPTY);
@@ -23,12 +25,12 @@ record Proposal(Ballot ballot, long version, long expiresAt, long dueMillis, Val
         return version > 0;
     }
 
-    /// The same for a page without values.
+    /// Returns this proposal without its state, for a page without values.
     Proposal withoutState() {
         return new Proposal(ballot, version, expiresAt, dueMillis, Value.EMPTY);
     }
 
-    /// False if it exists and comes from [#withoutState].
+    /// Returns false if the register exists but [#withoutState] has removed its state.
     boolean isComplete() {
         return !exists() || state.length() > 0;
     }
@@ -44,7 +46,8 @@ record Proposal(Ballot ballot, long version, long expiresAt, long dueMillis, Val
                 : readFrom(new BytesReader(row.item().content().value().bytes()));
     }
 
-    /// Adding 1 turns [Item#NEVER] into the least number, which takes one byte after the rotation.
+    /// Encodes this proposal. Adding 1 turns [Item#NEVER] into `Long.MIN_VALUE`, which takes one byte after the
+    /// rotation.
     BytesWriter writeTo(BytesWriter out) {
         return ballot.writeTo(out)
                 .varint(version)

@@ -16,7 +16,9 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Decides commands, one batch for each key at a time. Not thread-safe.
+/// The Paxos proposer for all registers of one group. It collects the commands for a key into a batch, executes the
+/// batch on the register's value, and has a majority of the acceptors accept the result. Each key has at most one
+/// batch in progress. Not thread-safe.
 ///
 /// | the batch | rounds |
 /// |---|---|
@@ -28,32 +30,35 @@ final class Proposer {
     static final int GIVE_UP_MILLIS = 10_000;
     private static final int BACKOFF_MILLIS = 60;
 
-    /// After more failures in a row a batch pauses, so that two proposers do not preempt each other forever.
+    /// The number of immediate retries. After more consecutive failures, a batch pauses for a random time, so that
+    /// two proposers do not preempt each other forever.
     private static final int QUICK_RETRIES = 2;
 
     private static final int BATCH_COMMANDS_MAX = 1_000;
     private static final Round NO_ROUND = Round.begin(Proposal.NONE);
 
-    /// A register above this size is large.
+    /// A register above this size counts as large.
     private static final int SMALL_BYTES_MAX = 16 << 10;
 
-    /// A large value takes a while to arrive, so it is sent again as late as after so many resends.
+    /// A large value takes longer to arrive, so the backoff for its accept starts as if it had been resent this
+    /// number of times.
     private static final int RESENDS_SKIPPED = 3;
 
-    /// The acceptor of this replica. Its answers arrive as messages too, and count only then, when they are
-    /// durable.
+    /// The acceptor of this replica, which the proposer calls directly. Its reply also arrives as a message once it
+    /// is durable, and only that message counts towards a majority.
     @FunctionalInterface
     interface OwnAcceptor {
         PaxosMessage.Answer ask(PaxosMessage.Ask ask);
     }
 
-    /// A part of the replica that needs the chosen value of a register.
+    /// A request from another part of the replica for the chosen value of a register.
     ///
-    /// @param rewrites whether the value is decided again in any case, so that all replicas get it
-    /// @param then gets null if no majority has answered
+    /// @param rewrites whether the value must be accepted again even if it is already chosen, so that all replicas
+    ///     get it
+    /// @param then receives the chosen value, or null if no majority has replied in time
     private record Reader(boolean rewrites, Consumer<@Nullable Proposal> then) {}
 
-    /// The work on one key.
+    /// The work on one key: the batch in progress, its current round, and the commands that wait for the next batch.
     private static final class Line {
         private final Key key;
         private final ArrayDeque<Command> waiting = new ArrayDeque<>(2);
@@ -65,7 +70,7 @@ final class Proposer {
         /// The last ballot under which the batch was proposed.
         private @Nullable Ballot proposed;
 
-        /// Null between rounds.
+        /// The request of the current round, or null between rounds.
         private PaxosMessage.@Nullable Ask ask;
 
         private Round round = NO_ROUND;
@@ -97,9 +102,10 @@ final class Proposer {
     private final LookupTable<Long, Line> asked = new LookupTable<>();
     private final ArrayDeque<Line> ready = new ArrayDeque<>();
 
-    /// The lines with large registers that wait for other rounds to end.
+    /// The keys with large registers that are waiting for other large rounds to end.
     private final ArrayDeque<Line> large = new ArrayDeque<>();
 
+    /// The highest ballot that this proposer has used or seen.
     private Ballot highest = Ballot.NONE;
     private Forgotten forgotten = Forgotten.NONE;
     private long id;
@@ -118,12 +124,13 @@ final class Proposer {
         return lines.isEmpty();
     }
 
-    /// Another acceptor or proposer has used a ballot.
+    /// Records a ballot that another proposer has used, so that the next prepare uses a higher one.
     void observe(Ballot ballot) {
         highest = highest.max(ballot);
     }
 
-    /// A new epoch has begun. Its majorities have promised nothing, so every key is prepared again.
+    /// Restarts the running rounds when a new epoch begins. The majorities of the new epoch have promised nothing, so
+    /// the proposer takes a new id, which makes it prepare every key again.
     void restart() {
         id = random.nextLong();
         lines.values().stream().filter(line -> line.ask != null).toList().forEach(this::fail);
@@ -133,12 +140,12 @@ final class Proposer {
         lineOf(key).waiting.add(command);
     }
 
-    /// Finds out the chosen value of a register, and deletes what has expired in it.
+    /// Reads the chosen value of a register, and deletes any expired rows in it.
     void read(Key key, Consumer<@Nullable Proposal> then) {
         lineOf(key).waitingReaders.add(new Reader(false, then));
     }
 
-    /// The same, and has the value accepted under a ballot after `seen`.
+    /// Reads the chosen value like [#read], and has it accepted again under a ballot later than `seen`.
     void rewrite(Key key, Ballot seen, Consumer<@Nullable Proposal> then) {
         observe(seen);
         lineOf(key).waitingReaders.add(new Reader(true, then));
@@ -151,7 +158,7 @@ final class Proposer {
         });
     }
 
-    /// Begins the rounds that are due, while the log has room.
+    /// Begins the rounds that are due, until the shard's batch is full.
     void endBatch() {
         while (!large.isEmpty() && site.step.hasRoom() && node.hasRoomForLargeRound(site.step.now())) {
             begin(large.remove());
@@ -188,7 +195,7 @@ final class Proposer {
         }
     }
 
-    /// Returns false if the batch needs a prepare.
+    /// Tries to handle the batch with a single read or accept round. Returns false if the batch needs a prepare.
     private boolean beginSingleRound(Line line, Proposal held) {
         boolean isOwn = held.exists() && held.ballot().proposer() == id;
         if (!isOwn && line.batch.stream().anyMatch(one -> one.use == Target.Use.WRITE)) {
@@ -204,7 +211,8 @@ final class Proposer {
         return isOwn || !register.isChanged();
     }
 
-    /// If the base is the batch's own earlier proposal, its commands do not run again, and their effects stay.
+    /// Executes the batch on the value `base`. If `base` is the batch's own earlier proposal, the commands that are
+    /// recorded in it do not run again, so their side effects are kept.
     private Register execute(Line line, Proposal base) {
         if (!base.ballot().equals(line.proposed)) {
             line.effects = new Execution.Effects();
@@ -237,7 +245,8 @@ final class Proposer {
         return isAlone ? writer : 0;
     }
 
-    /// The own acceptor goes first, so its row is always the last proposal of this proposer, or a later one.
+    /// Starts a round. The local acceptor gets the request first, so its row always holds the last proposal of this
+    /// proposer or a later one.
     private void ask(Line line, PaxosMessage.Ask ask, Proposal known) {
         line.ask = ask;
         line.round = Round.begin(known);
@@ -311,7 +320,8 @@ final class Proposer {
     private void succeed(Line line, Proposal latest, PaxosMessage.Ask ask) {
         if (ask instanceof PaxosMessage.Prepare prepare) {
             Register register = execute(line, latest);
-            // A value that was found may not be chosen yet, so it is decided again even if nothing changes.
+            // The value that the prepare found may not be chosen yet, so it must be accepted again even if nothing
+            // changes.
             boolean isFound = latest.exists() && site.safeguards.has(Safeguard.DECIDE_WHAT_WAS_FOUND);
             if (register.isChanged() || isFound || line.rewrites()) {
                 accept(line, register, prepare.ballot(), latest);

@@ -23,17 +23,20 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The value of a register while a proposer works on it: a private keyspace with the client's key, its pages and its
-/// hidden rows, and the replies that callers may ask for again. Mutable.
+/// The decoded value of a register while a proposer works on it. Mutable.
+///
+/// The value is a private keyspace with the client's key, its pages and its hidden rows. It also holds the replies
+/// that callers may request again, which is how a retried command takes effect only once.
 final class Register {
 
-    /// The limit for all rows of a register together.
+    /// The maximum total size of the rows of a register.
     static final long BYTES_MAX = 2 << 20;
 
-    /// The limit for an error that ends a sequenced operation, which may be the error that the register is full.
+    /// The higher limit that applies when the error of an operation with a sequence number is stored. That error may
+    /// be that the register is full.
     static final long SETTLED_BYTES_MAX = BYTES_MAX + (256 << 10);
 
-    /// The limit for all stored replies together, so that a register always fits into a message.
+    /// The maximum total size of the stored replies. It makes sure that a register always fits into one message.
     private static final long REPLY_BYTES_MAX = 4 << 20;
 
     private final Key key;
@@ -42,12 +45,12 @@ final class Register {
     private long bytes;
     private boolean isChanged;
 
-    /// The last process of a node that has changed the register.
+    /// The stored replies for one node. They belong to the node's latest process that has changed the register.
     private static final class OfCaller {
         private final Caller caller;
         private final NavigableMap<Long, Reply> replies = new TreeMap<>();
 
-        /// The caller waits for no reply below this number.
+        /// The caller no longer waits for any command with a lower number than this.
         private long floor;
 
         private OfCaller(Caller caller, long floor) {
@@ -60,7 +63,7 @@ final class Register {
             replies.headMap(floor).clear();
         }
 
-        /// No command from this number on has taken effect.
+        /// Returns a command number such that no command with this or a higher number has taken effect.
         private long end() {
             return replies.isEmpty() ? floor : replies.lastKey() + 1;
         }
@@ -115,13 +118,15 @@ final class Register {
         return items.get(row);
     }
 
-    /// @param item null to remove the row
+    /// Sets or removes a row.
+    ///
+    /// @param item the content of the row, or null to remove the row
     void put(Key row, @Nullable Item item) {
         bytes += weightOf(row, item) - weightOf(row, item == null ? items.remove(row) : items.put(row, item));
         isChanged = true;
     }
 
-    /// Whether these changes leave the register within its limit, or at least do not enlarge it.
+    /// Returns whether these changes keep the register within its size limit, or at least do not enlarge it.
     boolean hasRoomFor(Map<Key, @Nullable Item> changes) {
         long more = 0;
         for (var change : changes.entrySet()) {
@@ -135,7 +140,7 @@ final class Register {
         return item == null ? 0 : row.length() + item.weight();
     }
 
-    /// The rows that have expired, or have a field that has.
+    /// Returns the rows that have expired or that have an expired field.
     List<Key> endedBy(long wallMillis) {
         List<Key> ended = new ArrayList<>();
         items.forEach((row, item) -> {
@@ -146,26 +151,26 @@ final class Register {
         return ended;
     }
 
-    /// Whether only counters are left, so that the register may be purged.
+    /// Returns whether only counters are left, so that the register may be purged.
     boolean isEmpty() {
         return items.keySet().stream()
                 .allMatch(row -> row.equals(HiddenKeys.LAST_TOKEN) || row.equals(HiddenKeys.LAST_PAGE));
     }
 
-    /// The reply to a command that has taken effect; null if none is known.
+    /// Returns the stored reply of a command that has taken effect, or null if there is none.
     @Nullable
     Reply replyTo(GroupMessage.Name name) {
         OfCaller one = processes.get(name.caller().node());
         return one != null && one.caller.equals(name.caller()) ? one.replies.get(name.number()) : null;
     }
 
-    /// Which commands of a node must not run any more; null if the node has not written.
+    /// Returns the mark that says which commands of a node must no longer run, or null if the node has not written.
     Forgotten.@Nullable Mark markOf(NodeId node) {
         OfCaller one = processes.get(node);
         return one == null ? null : new Forgotten.Mark(one.caller, one.floor);
     }
 
-    /// Keeps the commands from running for which the caller of this one no longer waits.
+    /// Prevents all commands that the caller of `submit` no longer waits for from running, and drops their replies.
     void raiseFloor(GroupMessage.Submit submit) {
         Caller caller = submit.name().caller();
         OfCaller one = processes.get(caller.node());
@@ -177,7 +182,7 @@ final class Register {
         isChanged = true;
     }
 
-    /// Keeps the reply to a command that [#markOf] does not cover.
+    /// Stores the reply of a command. The mark of [#markOf] must not cover the command.
     void remember(GroupMessage.Submit submit, Reply reply) {
         raiseFloor(submit);
         OfCaller one =
@@ -185,7 +190,8 @@ final class Register {
         one.replies.put(submit.name().number(), reply);
     }
 
-    /// Drops the largest replies if there are too many. A caller that asks for one of them again gets no answer.
+    /// Drops the replies of the callers with the most bytes until the rest fits. A caller that retries such a command
+    /// gets no reply.
     private void limitReplies() {
         while (processes.values().stream().mapToLong(OfCaller::replyBytes).sum() > REPLY_BYTES_MAX) {
             OfCaller largest = Collections.max(processes.values(), Comparator.comparingLong(OfCaller::replyBytes));
@@ -193,7 +199,7 @@ final class Register {
         }
     }
 
-    /// What the group has to keep when the register is purged.
+    /// Returns the information that the group must keep when this register is purged.
     Forgotten remains() {
         return new Forgotten(
                 processes.values().stream()
@@ -202,7 +208,9 @@ final class Register {
                 Pages.numberIn(items.get(HiddenKeys.LAST_TOKEN)));
     }
 
-    /// @param purgeMillis when the register may be purged if it is empty
+    /// Encodes this register as a proposal.
+    ///
+    /// @param purgeMillis the time at which the register may be purged if it is empty
     Proposal propose(Ballot ballot, long version, long purgeMillis) {
         limitReplies();
         BytesWriter out = new BytesWriter(128).varint(items.size());

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The accepted proposals of one replica, as the rows of its group. Not thread-safe.
+/// Stores the accepted proposals of one replica as the rows of its group, and logs each change. Not thread-safe.
 final class Registers {
 
     private final Rows rows;
     private final Ledger ledger;
     private final PaxosStep step;
 
-    // One message looks at the same register several times.
+    // The register that was used last, because handling one message reads the same register several times.
     private @Nullable Key lastKey;
     private Proposal last = Proposal.NONE;
 
@@ -29,7 +29,7 @@ final class Registers {
         ledger.takeReplayed(this::put);
     }
 
-    /// Waits for the disk if it has to.
+    /// Returns the accepted proposal for a key, and waits for the disk if necessary.
     Proposal find(Key key) {
         try {
             return findInMemory(key);
@@ -38,7 +38,9 @@ final class Registers {
         }
     }
 
-    /// @throws RowOnDisk when the row has to be loaded first
+    /// Returns the accepted proposal for a key without waiting for the disk.
+    ///
+    /// @throws RowOnDisk if the row must first be loaded from disk
     Proposal findInMemory(Key key) {
         return Objects.equals(key, lastKey) ? last : keep(key, Proposal.of(rows.findInMemory(key)));
     }
@@ -49,13 +51,15 @@ final class Registers {
         return proposal;
     }
 
-    /// Frees the register that was used last, which may be large.
+    /// Releases the register that was used last, which may be large.
     void endBatch() {
         lastKey = null;
         last = Proposal.NONE;
     }
 
-    /// @throws RowOnDisk when the page has to be loaded first
+    /// Returns a page of registers without waiting for the disk.
+    ///
+    /// @throws RowOnDisk if the page must first be loaded from disk
     List<PaxosMessage.Listed> page(WantedRows wanted, boolean withValues) {
         List<PaxosMessage.Listed> page = new ArrayList<>();
         for (KeyedRow one : wanted.isPage() ? rows.afterInMemory(wanted) : List.<KeyedRow>of()) {
@@ -65,9 +69,9 @@ final class Registers {
         return page;
     }
 
-    /// Replaces a register, and logs that.
+    /// Replaces a register, and logs the change.
     ///
-    /// @param before the ballot that it has now
+    /// @param before the current ballot of the register
     void store(Key key, Ballot before, Proposal proposal) {
         put(key, proposal);
         step.write(ledger.store(key, before, proposal, step.now().wallMillis()));
@@ -76,19 +80,19 @@ final class Registers {
     private void put(Key key, Proposal proposal) {
         keep(key, proposal);
         if (proposal.exists()) {
-            // Every replica reads the row again for the next command on the key, also for a plain write.
+            // Cache the row, because every replica reads it for the next command on the key, even for a plain write.
             rows.putAndCache(key, proposal.toRow());
         } else {
             rows.remove(key);
         }
     }
 
-    /// The registers whose [Proposal#dueMillis] has come.
+    /// Returns the keys of the registers whose [Proposal#dueMillis] has passed.
     List<Key> due(int limit) {
         return rows.endedBy(step.now().wallMillis(), limit);
     }
 
-    /// Hides a register from [#due] for a while. Its proposal stays the same, so nothing is logged.
+    /// Hides a register from [#due] until the given time. The proposal does not change, so nothing is logged.
     void postpone(Key key, long untilMillis) {
         Row row = find(key).toRow();
         rows.put(key, new Row(row.item().until(untilMillis), row.index()));

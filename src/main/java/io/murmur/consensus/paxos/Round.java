@@ -6,15 +6,15 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.List;
 
-/// One round trip of a proposer for one register. Immutable.
+/// The state of one round, in which a proposer sends a request about one register to all acceptors. Immutable.
 ///
-/// | request | succeeds when a majority | fails when an acceptor |
+/// | request | succeeds when a majority | fails when any acceptor |
 /// |---|---|---|
-/// | read | holds the ballot of `latest` | holds another one |
+/// | read | holds the ballot of `latest` | holds another ballot |
 /// | prepare | has promised; `latest` is then the value to build on | refuses |
 /// | accept | has accepted `latest` | refuses |
 ///
-/// @param agreed the places of acceptors in [Replicas#all], as bits
+/// @param agreed the acceptors that have agreed, as a bit set of their indexes in [Replicas#all]
 record Round(Proposal latest, int agreed, State state) {
 
     enum State {
@@ -23,7 +23,9 @@ record Round(Proposal latest, int agreed, State state) {
         FAILED
     }
 
-    /// @param known the proposal that the proposer's own acceptor holds, or the one that is to be accepted
+    /// Returns the initial state of a round.
+    ///
+    /// @param known for an accept, the proposal to accept. Otherwise the proposal that the local acceptor holds
     static Round begin(Proposal known) {
         return new Round(known, 0, State.OPEN);
     }
@@ -32,7 +34,7 @@ record Round(Proposal latest, int agreed, State state) {
         return (agreed >> place & 1) != 0;
     }
 
-    /// What follows from an answer to the request of this round.
+    /// Returns the state of this round after a reply to its request.
     Round on(NodeId from, PaxosMessage.Answer answer, Replicas replicas, Safeguards safeguards) {
         List<NodeId> all = replicas.all();
         int place = all.indexOf(from);

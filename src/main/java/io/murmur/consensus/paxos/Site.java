@@ -5,7 +5,8 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
 import java.util.List;
 
-/// What the parts of one replica share. Mutable.
+/// The context that all parts of one Paxos replica share: the group's current replicas, the settings, the source of
+/// request ids, and the [PaxosStep] for I/O. Mutable.
 final class Site {
 
     private static final int DOUBLINGS_MAX = 4;
@@ -19,7 +20,10 @@ final class Site {
     private List<NodeId> all;
     private long questions;
 
-    /// @param questions random, so that no answer to an earlier process is taken
+    /// Creates the context of a replica.
+    ///
+    /// @param questions a random start value for request ids, so that a reply to an earlier process matches no
+    ///     request
     Site(
             NodeId self,
             Replicas replicas,
@@ -45,7 +49,7 @@ final class Site {
         return replicas;
     }
 
-    /// See [Replicas#all].
+    /// Returns all nodes that have a replica, including a joining node. See [Replicas#all].
     List<NodeId> all() {
         return all;
     }
@@ -54,7 +58,7 @@ final class Site {
         return replicas.epoch();
     }
 
-    /// Whether this replica is being copied to its node, and counts in no quorum yet.
+    /// Returns whether this replica is still being copied to its node, and does not count towards any majority yet.
     boolean isCopied() {
         return self.equals(replicas.joining()) && !replicas.isJoint();
     }
@@ -71,7 +75,7 @@ final class Site {
         return replicas.isMajority(this::isReachable);
     }
 
-    /// When to send a request again that was already sent again so many times.
+    /// Returns the time at which to resend a request that has already been resent `resends` times.
     long resendNanos(int resends) {
         return step.now().nanosAfterMillis((long) settings.resendMillis() << Math.min(resends, DOUBLINGS_MAX));
     }

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Finds the ranges of keys in which a voter differs from the others, by exchanging digests once a second. Replicas
-/// that agree and are not written send nothing. Not thread-safe.
+/// Finds the key ranges in which this voter differs from the other replicas, by exchanging digests once a second.
+/// Replicas that agree send nothing until the next write. Not thread-safe.
 ///
-/// Writes that are under way make digests differ too. So a range is due only when it has differed several times in a
-/// row, and that number doubles whenever a sweep finds nothing.
+/// Writes in flight also make digests differ. A range is therefore repaired only when it has differed in several
+/// consecutive checks. The required number of checks doubles whenever a repair finds nothing to do.
 final class Summaries {
 
     private static final int LOOKS_MIN = 2;
@@ -19,12 +19,13 @@ final class Summaries {
     private final Site site;
     private final Ledger ledger;
 
-    /// The last digests of each other replica.
+    /// The last digests received from each other replica.
     private final Map<NodeId, List<Long>> heard = new TreeMap<>();
 
-    /// The ranges that have differed in all summaries of a replica since the last look, as bits.
+    /// For each replica, a bit set of the ranges that have differed in all its summaries since the last check.
     private final Map<NodeId, Integer> differing = new TreeMap<>();
 
+    /// For each range, the number of consecutive checks in which it has differed.
     private final int[] looks = new int[Ledger.RANGES];
     private int needed = LOOKS_MIN;
 
@@ -33,13 +34,13 @@ final class Summaries {
         this.ledger = ledger;
     }
 
-    /// The replicas have changed.
+    /// Discards the received digests, because the group's replicas have changed.
     void restart() {
         heard.clear();
         differing.clear();
     }
 
-    /// Sends the digests to the replicas that are not known to have the same.
+    /// Sends this replica's digests to the replicas that are not known to have the same digests.
     void ask(boolean isSweeping) {
         List<Long> own = ledger.digests();
         for (NodeId node : site.all()) {
@@ -68,12 +69,13 @@ final class Summaries {
         return ranges;
     }
 
-    /// Whether a majority, this replica included, has shown its digests.
+    /// Returns whether the digests of a majority are known, counting this replica.
     boolean hasMajority() {
         return site.replicas().isMajority(node -> node.equals(site.self) || heard.containsKey(node));
     }
 
-    /// The ranges in which any of the last digests differ from the own ones, as bits.
+    /// Returns a bit set of the ranges in which the last digests of any other replica differ from this replica's
+    /// digests.
     int differences() {
         List<Long> own = ledger.digests();
         return heard.values().stream()
@@ -81,7 +83,7 @@ final class Summaries {
                 .reduce(0, (one, other) -> one | other);
     }
 
-    /// Returns the ranges that should be repaired now, as bits. Call it about once a second.
+    /// Returns a bit set of the ranges that should be repaired now. Must be called about once a second.
     int look() {
         if (differing.isEmpty()) {
             return 0;
@@ -97,7 +99,9 @@ final class Summaries {
         return due;
     }
 
-    /// A repair has ended.
+    /// Records that a repair has ended.
+    ///
+    /// @param hasChanged whether the repair has found any register to update
     void swept(boolean hasChanged) {
         needed = hasChanged ? LOOKS_MIN : Math.min(2 * needed, LOOKS_MAX);
         differing.clear();

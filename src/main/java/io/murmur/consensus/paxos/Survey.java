@@ -11,7 +11,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// One page of registers as several replicas hold it. Mutable.
+/// Reads the same page of registers from all replicas, and collects the replies so that they can be compared.
+/// Mutable.
 final class Survey {
 
     private final Site site;
@@ -21,9 +22,9 @@ final class Survey {
     private int sends;
     private long againNanos;
 
-    /// Asks all replicas, this one included.
+    /// Sends the request to all reachable replicas, including this one.
     ///
-    /// @param withValues the replicas that also send the values
+    /// @param withValues the replicas that should send the values too, and not only the ballots
     Survey(Site site, PaxosMessage.Terms terms, WantedRows rows, Collection<NodeId> withValues) {
         this.site = site;
         this.ask = new PaxosMessage.AskPage(site.nextQuestion(), site.epoch(), terms, rows, false);
@@ -31,7 +32,8 @@ final class Survey {
         send();
     }
 
-    /// A replica that does not vote is asked again, since it may have been filled meanwhile.
+    /// Sends the request to the replicas that have not replied as voters. Another replica that has replied as a
+    /// non-voter is asked again, because it may have been filled in the meantime.
     private void send() {
         againNanos = site.resendNanos(sends++);
         for (NodeId node : site.all()) {
@@ -56,7 +58,7 @@ final class Survey {
         }
     }
 
-    /// Whether the request had to be sent again.
+    /// Returns whether the request had to be sent again.
     boolean isLate() {
         return sends > 1;
     }
@@ -65,7 +67,7 @@ final class Survey {
         return pages.containsKey(node);
     }
 
-    /// Whether a replica has answered as a voter.
+    /// Returns whether a replica has replied as a voter.
     boolean isVoter(NodeId node) {
         PaxosMessage.Page page = pages.get(node);
         return page != null && page.isVoter();
@@ -79,7 +81,7 @@ final class Survey {
         return pages.values();
     }
 
-    /// The last key up to which all pages are complete; null if no replica has further keys.
+    /// Returns the last key that all received pages cover, or null if no replica has further keys.
     @Nullable
     Key upTo() {
         return pages.values().stream()
@@ -89,7 +91,7 @@ final class Survey {
                 .orElse(null);
     }
 
-    /// The registers up to [#upTo] that any replica has.
+    /// Returns every register up to [#upTo] that at least one replica has.
     NavigableMap<Key, Copies> registers() {
         NavigableMap<Key, Copies> all = new TreeMap<>();
         pages.forEach((node, page) -> page.registers()
@@ -99,7 +101,7 @@ final class Survey {
         return last == null ? all : all.headMap(last, true);
     }
 
-    /// One register at the replicas that have answered.
+    /// The copies of one register at the replicas that have replied.
     final class Copies {
 
         private final Map<NodeId, Proposal> held = new TreeMap<>();
@@ -108,7 +110,8 @@ final class Survey {
             return held.getOrDefault(node, Proposal.NONE);
         }
 
-        /// The latest proposal of some replicas, with its value if any replica has sent that.
+        /// Returns the latest proposal among the given replicas. It includes the value if any replica has sent that
+        /// value.
         Proposal latestAt(Predicate<NodeId> nodes) {
             Ballot latest = Ballot.NONE;
             for (NodeId node : held.keySet()) {
@@ -117,7 +120,7 @@ final class Survey {
             return under(latest);
         }
 
-        /// The proposal that a majority of some voters holds; null if there is none.
+        /// Returns the proposal that a majority of the given voters holds, or null if there is none.
         @Nullable
         Proposal agreedBy(Replicas voters) {
             for (NodeId node : pages.keySet()) {

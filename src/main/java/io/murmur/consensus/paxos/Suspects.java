@@ -6,8 +6,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
-/// The nodes that the callers of this node pass over, because they have left a command unanswered and sent nothing else
-/// either. It is much quicker than the failure detector, and a mistake costs only a prepare. Not thread-safe.
+/// Tracks the nodes that this node's callers skip when they choose a proposer. A node becomes a suspect when it
+/// leaves a command without a reply and sends nothing else either. Not thread-safe.
+///
+/// This reacts much faster than the cluster's failure detector. A wrong suspicion costs only one prepare.
 public final class Suspects {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -15,14 +17,14 @@ public final class Suspects {
     private static final long REPLY_NANOS_MAX = 500 * NANOS_PER_MILLI;
     private static final int PROBE_MILLIS = 200;
 
-    /// For this long after a node was unreachable, its other frames do not excuse a missing reply. Its links may
-    /// lose frames while they are reconnected, and a new process is slow.
+    /// For this time after a node was unreachable, a missing reply makes it a suspect even if other frames arrive
+    /// from it. Its connections may lose frames while they reconnect, and a newly started process is slow.
     private static final int PROBATION_MILLIS = 5_000;
 
-    /// A node is silent after so many times the usual time of a reply.
+    /// The timeout for a reply, as a multiple of the average reply time.
     private static final int REPLY_TIMES = 4;
 
-    /// The weight of a new reply in the usual time.
+    /// A new reply time enters the moving average with a weight of 1 divided by this number.
     private static final int SMOOTHING = 16;
 
     private final ToLongFunction<NodeId> heardNanos;
@@ -31,19 +33,21 @@ public final class Suspects {
     private final Map<NodeId, Long> probationNanos = new TreeMap<>();
     private long replyNanos;
 
-    /// @param heardNanos when the last frame of a node has arrived
+    /// Creates an empty set of suspects.
+    ///
+    /// @param heardNanos returns the time at which the last frame from a node arrived
     public Suspects(ToLongFunction<NodeId> heardNanos) {
         this.heardNanos = heardNanos;
     }
 
-    /// A command was answered after this time.
+    /// Adds the reply time of a command to the average.
     void answered(long nanos) {
         replyNanos += (Math.min(nanos, REPLY_NANOS_MAX) - replyNanos) / SMOOTHING;
     }
 
-    /// Whether nothing has come from a node for too long since it was sent a command.
+    /// Returns whether a node has been silent for too long since a command was sent to it.
     ///
-    /// @param doublings how often to double the usual patience
+    /// @param doublings the number of times that the timeout is doubled
     boolean isSilent(NodeId node, long sentNanos, int doublings, Now now) {
         long patience = Math.max(PATIENCE_NANOS_MIN, REPLY_TIMES * replyNanos) << doublings;
         return now.hasReached(sentNanos + patience)
@@ -63,7 +67,7 @@ public final class Suspects {
         sinceNanos.put(node, now.nanos());
     }
 
-    /// A node is a suspect until it is heard again.
+    /// Returns whether a node is a suspect. It stays one until a frame arrives from it.
     boolean has(NodeId node) {
         Long since = sinceNanos.isEmpty() ? null : sinceNanos.get(node);
         if (since != null && heardNanos.applyAsLong(node) - since > 0) {
@@ -73,7 +77,7 @@ public final class Suspects {
         return since != null;
     }
 
-    /// Whether it is time to ask a suspect for a sign of life.
+    /// Returns whether the next probe should be sent to a suspect, and if so, restarts the probe interval.
     boolean isProbeDue(NodeId node, Now now) {
         Long due = probeNanos.get(node);
         boolean isDue = due == null || now.hasReached(due);

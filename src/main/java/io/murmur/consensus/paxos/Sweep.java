@@ -9,30 +9,36 @@ import java.util.List;
 import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
-/// Goes through the registers of a group page by page, and brings this replica up to date. It lives within one epoch.
-/// Not thread-safe.
+/// One pass over the registers of a group, page by page, that brings this replica up to date. A sweep is cancelled
+/// when the epoch changes. Not thread-safe.
 ///
-/// It copies a value only if a majority holds it. Any other register is decided again, since copying an unchosen value
-/// would accept it regardless of the promises that the replica may have forgotten.
+/// A sweep copies a value only if a majority holds it. Every other register is decided again with a prepare and an
+/// accept. Copying a value that is not chosen would accept it in spite of any promises that the replica has
+/// forgotten.
 ///
-/// Except for a repair, it first begins a new era: it reads the last one from a majority, reserves the next one there,
-/// and has each replica enter that before it reads a page. So no earlier ballot can be chosen behind its back.
+/// Every sweep except a repair first begins a new era, so that no earlier ballot can be chosen for a key that the
+/// sweep has already passed:
+///
+/// 1. It reads the last era from a majority.
+/// 2. It reserves the next era at a majority.
+/// 3. It makes each replica refuse the ballots of earlier eras before that replica reads a page.
 final class Sweep {
 
-    /// With more differences in a page than this, or in most of its registers, copying costs less than deciding.
+    /// If this replica is behind in more registers of a page than this, or in most of them, the sweep requests the
+    /// values. Copying them then costs less than deciding each register again.
     private static final int FEW = 8;
 
     private static final int ALL_RANGES = (1 << Ledger.RANGES) - 1;
     private static final WantedRows NO_ROWS = new WantedRows(null, 0);
 
     enum Purpose {
-        /// A replica that does not vote gets the chosen values from a majority.
+        /// A replica that does not vote yet gets the chosen values from a majority.
         FILL,
-        /// Without a majority, it gets the latest values of all replicas that are left.
+        /// After the loss of a majority, a replica gets the latest values of all surviving replicas.
         RECOVER,
-        /// In the joint stage of a move, a majority of the new list gets each chosen value.
+        /// In the joint stage of a move, a majority of the new replicas gets each chosen value.
         MOVE,
-        /// A voter gets what it has missed.
+        /// A voter gets the writes that it has missed.
         REPAIR
     }
 
@@ -66,11 +72,13 @@ final class Sweep {
     private int deciding;
     private boolean hasChanged;
 
-    /// Where to continue when the decisions of this page are made; null at the end.
+    /// The key after which to continue when the registers of this page are decided, or null after the last page.
     private @Nullable Key next;
 
-    /// @param left the replicas that a recovery reads
-    /// @param ranges as bits, at least one
+    /// Creates a sweep.
+    ///
+    /// @param left the replicas that a recovery reads from
+    /// @param ranges a bit set of the key ranges to visit, which must not be empty
     private Sweep(Parts parts, Purpose purpose, List<NodeId> left, int ranges) {
         this.site = parts.site();
         this.acceptor = parts.acceptor();
@@ -97,7 +105,9 @@ final class Sweep {
         return new Sweep(parts, Purpose.MOVE, List.of(), ALL_RANGES);
     }
 
-    /// @param ranges see [Ledger#digests], as bits
+    /// Returns a sweep that repairs some key ranges.
+    ///
+    /// @param ranges a bit set of the ranges, see [Ledger#digests]
     static Sweep repair(Parts parts, int ranges) {
         return new Sweep(parts, Purpose.REPAIR, List.of(), ranges);
     }
@@ -106,22 +116,23 @@ final class Sweep {
         return phase == Phase.DONE;
     }
 
-    /// Whether it has found a register to copy or to decide.
+    /// Returns whether the sweep has found a register to copy or to decide again.
     boolean hasChanged() {
         return hasChanged;
     }
 
-    /// Whether it waits for replicas that do not answer, or do not vote.
+    /// Returns whether the sweep is waiting for replicas that do not reply or do not vote.
     boolean isStuck() {
         return survey != null && survey.isLate();
     }
 
-    /// What the replicas that have answered keep of purged registers.
+    /// Returns the combined purge history of the replicas that have replied.
     Forgotten forgotten() {
         return forgotten;
     }
 
-    /// It is over or not needed any more. Decisions that are under way change nothing.
+    /// Ends the sweep, because it is complete or no longer needed. Rounds that are still running have no effect on
+    /// it.
     void end() {
         phase = Phase.DONE;
         node.endTurn(this);
@@ -139,7 +150,7 @@ final class Sweep {
         }
     }
 
-    /// Uses the pages that have arrived, and asks for the next ones.
+    /// Processes the pages that have arrived, and requests the next pages.
     void proceed() {
         Survey current = survey;
         if (current != null && isComplete(current) && site.step.hasRoom()) {
@@ -170,7 +181,8 @@ final class Sweep {
         return withValues && source != null ? List.of(source) : List.of();
     }
 
-    /// More than a majority is not needed, but shows more values to be chosen.
+    /// Returns whether enough replicas have replied. A majority is sufficient, but the sweep briefly waits for the
+    /// other reachable replicas, because their pages can prove that more values are chosen.
     private boolean isComplete(Survey current) {
         if (!current.has(site.self)) {
             return false;
@@ -196,7 +208,8 @@ final class Sweep {
                                 .mapToLong(PaxosMessage.Page::era)
                                 .max()
                                 .orElse(0);
-                // Lost disks may have known later eras, and their backups may turn up in the next recovery.
+                // The lost disks may have known later eras, and their backups may be used in the next recovery. The
+                // wall time is later than those eras.
                 era = purpose == Purpose.RECOVER ? Math.max(era, site.step.now().wallMillis()) : era;
                 phase = Phase.RESERVE_ERA;
             }
@@ -227,6 +240,8 @@ final class Sweep {
         }
     }
 
+    /// Returns the key after which the next page begins, skipping ranges that are not swept, or null if the sweep is
+    /// complete.
     private @Nullable Key behind(@Nullable Key last) {
         int rest = last == null ? 0 : ranges >> Ledger.rangeOf(last);
         if (last == null || rest == 0) {
@@ -252,7 +267,7 @@ final class Sweep {
         }
     }
 
-    /// For a replica that does not vote. Returns false if the value is missing.
+    /// Replaces a register on a replica that does not vote. Returns false if no replica has sent the value.
     private boolean replace(Key key, Ballot own, Proposal wanted) {
         if (!own.equals(wanted.ballot()) && wanted.isComplete()) {
             copy(key, wanted);
@@ -260,10 +275,10 @@ final class Sweep {
         return own.equals(wanted.ballot()) || wanted.isComplete();
     }
 
-    /// For a voter. It takes a later chosen value, unless that may have been deleted and purged since the page was
+    /// Copies a later chosen value to a voter, unless the key may have been deleted and purged since the page was
     /// read.
     ///
-    /// @return the ballot that it holds afterwards
+    /// @return the ballot that this replica holds afterwards
     private Ballot learn(Key key, @Nullable Proposal chosen) {
         Ballot own = acceptor.held(key).ballot();
         boolean mayBePurged = acceptor.purges() != purgesBefore && site.safeguards.has(Safeguard.REFUSE_SEEN_BEFORE);
@@ -274,6 +289,7 @@ final class Sweep {
         return chosen.ballot();
     }
 
+    /// Returns whether majorities of both the old and the new replicas hold the chosen value or a later one.
     private boolean isAtBothLists(Key key, Proposal chosen, Survey.Copies copies, Survey current) {
         Ballot shown = copies.at(site.self).ballot();
         Ballot own = chosen.ballot().isAfter(shown) ? learn(key, chosen) : shown;

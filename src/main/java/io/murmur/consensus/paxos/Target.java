@@ -12,17 +12,17 @@ import io.murmur.resp.CommandTable;
 import io.murmur.resp.Request;
 import java.util.List;
 
-/// The register of a request, and what the request may do with it.
+/// The register that a request works on, and the way in which the request may use it.
 record Target(Key key, Use use) {
 
     private static final int WRAPPED_AT = 2;
 
     enum Use {
-        /// It can be repeated, so its reply is never stored.
+        /// The request only reads. It is safe to retry, so its reply is never stored.
         READ,
-        /// It probably changes the register.
+        /// The request probably changes the register.
         WRITE,
-        /// Only running it tells, as with a script.
+        /// The request may read or write, and only executing it shows which. A script is an example.
         EITHER
     }
 
@@ -48,14 +48,14 @@ record Target(Key key, Use use) {
                         : isPlain && facts.flags().contains("readonly") ? Use.READ : Use.EITHER);
     }
 
-    /// Whether an operation is a [GroupTask].
+    /// Returns whether an operation concerns the whole group, and therefore runs as a [GroupTask].
     static boolean isOfGroup(GroupOperation operation) {
         return operation instanceof GroupOperation.Walk
                 || (operation instanceof GroupOperation.Command(var command)
                         && (command.is(0, FenceListing.COMMAND) || command.is(0, LockCommands.RAISE_TOKEN)));
     }
 
-    /// The first command of an operation, without `KV.ONCE` and `KV.FENCE`.
+    /// Returns the first command of an operation, without the wrappers `KV.ONCE` and `KV.FENCE`.
     static Request innerOf(GroupOperation operation) {
         List<Request> commands = operation.commands();
         Request command = commands.isEmpty() ? Request.of("PING") : Sequenced.unwrap(commands.getFirst());
@@ -69,7 +69,7 @@ record Target(Key key, Use use) {
         try {
             return facts.accepts(command.size()) ? facts.keys().in(command) : List.of();
         } catch (MalformedBytes _) {
-            // The engine reports the error.
+            // The engine reports the error when it executes the command.
             return List.of();
         }
     }

@@ -6,11 +6,13 @@ import io.murmur.machine.Safeguard;
 import io.murmur.resp.Replies;
 import java.util.List;
 
-/// Makes all later fencing tokens of a group exceed a given one. Not thread-safe.
+/// Makes all future fencing tokens of a group exceed a given token. Not thread-safe.
 ///
 /// The replicas store the token as if a purged register had issued it. A majority is not enough, because a proposer
-/// needs no prepare for a key that it has written last. The reply is OK if all replicas have the token, and nil if only
-/// a majority has it. The others learn of it with their next prepare.
+/// needs no prepare for a key that it has written last, and so would not learn the token.
+///
+/// The reply is OK if all replicas have the token, and nil if only a majority has it. The other replicas then learn
+/// the token with their next prepare.
 final class TokenRaise implements GroupTask.Work {
 
     private final Site site;

@@ -7,7 +7,8 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Decides when a replica runs a [Sweep], and for what. It runs one at a time. Not thread-safe.
+/// Decides when a replica runs a [Sweep], and for which purpose. A replica runs only one sweep at a time. Not
+/// thread-safe.
 final class Upkeep {
 
     private final Sweep.Parts parts;
@@ -18,14 +19,16 @@ final class Upkeep {
 
     private @Nullable Sweep sweep;
 
-    /// The nodes that a recovery has left, until it has filled this replica.
+    /// The surviving nodes of the current recovery. It is null if there is no recovery, or once it has filled this
+    /// replica.
     private @Nullable Set<NodeId> recovery;
 
     private boolean isUpToDate;
     private boolean isMoveWanted;
     private boolean hasMoved;
 
-    /// So many entries of the ledger hold what the last fill or move has done.
+    /// The number of ledger entries at the end of the last fill or move. Its result is durable when these entries are
+    /// on disk.
     private long finishedEntries;
 
     Upkeep(Sweep.Parts parts, Ledger ledger) {
@@ -36,7 +39,7 @@ final class Upkeep {
         this.summaries = new Summaries(site, ledger);
     }
 
-    /// A new epoch has begun.
+    /// Cancels the running sweep and resets the progress of a move, because a new epoch has begun.
     void restart() {
         cancel();
         summaries.restart();
@@ -51,7 +54,9 @@ final class Upkeep {
         }
     }
 
-    /// @param left the nodes whose data is all that an operator has left; null when that recovery is over
+    /// Starts or ends a recovery. It has no effect on a voter.
+    ///
+    /// @param left the nodes whose data has survived, or null when the recovery is over
     void recover(@Nullable Set<NodeId> left) {
         Set<NodeId> next = acceptor.isVoter() ? null : left;
         if (!Objects.equals(next, recovery)) {
@@ -60,27 +65,28 @@ final class Upkeep {
         }
     }
 
-    /// Whether the result of the last fill or move is among so many entries of the ledger.
+    /// Returns whether the first `entries` entries of the ledger include the result of the last fill or move.
     boolean isDurable(long entries) {
         return entries >= finishedEntries;
     }
 
-    /// Whether a move may go to its next stage, once that is durable. If not, it starts the work.
+    /// Returns whether a move may advance to its next stage, once the result is durable. If not, it schedules the
+    /// sweep.
     boolean hasCaughtUp() {
         boolean needsSweep = site.replicas().isJoint() && site.safeguards.has(Safeguard.COMMIT_WHILE_MOVING);
         isMoveWanted = needsSweep;
         return acceptor.isVoter() && (hasMoved || !needsSweep);
     }
 
-    /// Whether it has what a majority had when this process first asked.
+    /// Returns whether this replica has everything that a majority had when this process first asked.
     boolean isUpToDate() {
         return isUpToDate;
     }
 
-    /// Asks for what it has missed while the node was down.
+    /// Requests the writes that this replica has missed while the node was down.
     ///
     /// @param mayAsk whether it is time to send the digests again
-    /// @return whether it is making progress
+    /// @return whether the replica is making progress
     boolean catchUp(boolean mayAsk) {
         if (sweep == null && acceptor.isVoter()) {
             if (!summaries.hasMajority()) {
@@ -96,7 +102,7 @@ final class Upkeep {
         return sweep != null && !sweep.isStuck();
     }
 
-    /// Compares the digests. Call it about once a second.
+    /// Compares the digests, and starts a repair if they keep differing. Must be called about once a second.
     void look() {
         if (sweep == null && acceptor.isVoter() && site.safeguards.has(Safeguard.EXCHANGE)) {
             int ranges = summaries.look();
@@ -151,7 +157,8 @@ final class Upkeep {
         }
     }
 
-    /// If a recovery has left no replica of this group, the group begins with whatever its replicas have now.
+    /// Returns the replicas that a recovery reads from. If no replica of this group has survived, it returns all
+    /// voters, and the group restarts with the data that they have now.
     private List<NodeId> leftOf(Set<NodeId> named) {
         List<NodeId> voters = site.replicas().voters();
         List<NodeId> left = voters.stream().filter(named::contains).toList();

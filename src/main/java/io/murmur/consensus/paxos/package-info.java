@@ -1,11 +1,15 @@
-/// The keys of one group of a `paxos` namespace. Each key is a register that a majority decides without a leader
-/// (Rystsov, CASPaxos, 2018). `src/docs/design-paxos.md` explains the rules.
+/// Replicates the keys of one group of a `paxos` namespace. Each key is a *register* whose value a majority decides
+/// without a leader (Rystsov, CASPaxos, 2018). `src/docs/design-paxos.md` explains the protocol.
 ///
-/// Entry classes: [PaxosCaller] sends the commands of a node's clients to a [PaxosReplica]. There a [Proposer] decides
-/// them with the [Acceptor] of each replica. A [Sweep] fills or repairs a replica, and [Cleanup] purges deleted keys.
+/// [PaxosCaller] sends the commands of a node's clients to a [PaxosReplica]. That replica's [Proposer] executes the
+/// commands, and has the [Acceptor] of each replica accept the result. In the background, a [Sweep] fills or repairs
+/// a replica, and [Cleanup] purges deleted keys.
 ///
-/// Invariants: each chosen value of a register follows from the previous one; a promise never falls, also across a
-/// restart or a purge; only chosen values are copied; a command that is sent again takes effect once.
+/// Invariants:
+/// - Each chosen value of a register is computed from the previous chosen value.
+/// - A promise never decreases, not even across a restart or a purge.
+/// - Only chosen values are copied between replicas.
+/// - A command that is retried takes effect only once.
 @NullMarked
 package io.murmur.consensus.paxos;
 
