@@ -10,12 +10,12 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What the comparison of a group's replicas has come to.
+/// The result of comparing the replicas of one group.
 ///
-/// @param rows how many rows were compared
-/// @param differing keys that do not hold the same everywhere, up to a maximum
-/// @param isFinished false if there was not enough time. Else it ends early with the greatest number of differing
-///     keys, and when too few replicas answer
+/// @param rows the number of rows that were compared
+/// @param differing the keys whose values differ between replicas, up to a maximum number
+/// @param isFinished false if the comparison ran out of time. It is true if the comparison ended early because it
+///     found the maximum number of differing keys, or because too few replicas replied
 public record ComparedReplicas(
         GroupId group,
         SortedMap<NodeId, Replica> replicas,
@@ -28,39 +28,40 @@ public record ComparedReplicas(
         differing = List.copyOf(differing);
     }
 
-    /// The replicas that have not answered.
+    /// Returns the replicas that have not replied.
     public List<NodeId> silent() {
         return replicas.keySet().stream()
                 .filter(node -> stateOf(node) == State.SILENT)
                 .toList();
     }
 
-    /// How far a member of the group was compared.
+    /// Returns the state of one replica of the group.
     public State stateOf(NodeId replica) {
         return Objects.requireNonNull(replicas.get(replica)).state();
     }
 
-    /// How far a replica was compared.
+    /// Says whether a replica was compared, or why it was not.
     public enum State {
         COMPARED,
-        /// It cannot be reached, or leaves questions unanswered.
+        /// The replica is unreachable or does not reply.
         SILENT,
-        /// It knows nobody who leads: too few replicas reach each other.
+        /// The replica knows no leader, because too few replicas can reach each other.
         WITHOUT_LEADER,
-        /// It lacks log entries that others have applied, for seconds.
+        /// The replica has lacked log entries for several seconds that other replicas have applied.
         BEHIND,
-        /// It lacks rows, and fetches them from the leader.
+        /// The replica lacks rows, and is fetching them from the leader.
         FETCHING,
-        /// Its disk does not return all rows as they were written.
+        /// The replica has corrupt rows on its disk.
         UNREADABLE
     }
 
-    /// One replica.
+    /// The result for one replica.
     ///
-    /// @param applied the last log entry that its rows include; 0 if it has not answered
+    /// @param applied the index of the last log entry that the replica's rows include, or 0 if the replica has not
+    ///     replied
     public record Replica(State state, long applied) {}
 
-    /// A key that does not hold the same everywhere.
+    /// A key whose value differs between replicas, with the row that each replica holds.
     public record DifferingKey(Key key, SortedMap<NodeId, HeldRow> held) {
 
         public DifferingKey {

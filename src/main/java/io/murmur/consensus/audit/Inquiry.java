@@ -5,21 +5,22 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 
-/// Asks the replicas of one group. It ends by itself, whether they answer or not. Not thread-safe.
+/// A state machine that sends requests to the replicas of one group and builds a report from their replies. It always
+/// ends, even if the replicas do not reply. Not thread-safe.
 ///
-/// @param <R> what comes out
+/// @param <R> the type of the report
 public interface Inquiry<R> {
 
     void begin(Now now, Outputs<?> out);
 
-    /// A replica has answered. Answers to other questions are ignored.
+    /// Handles a replica's reply. Replies to other requests are ignored.
     void answered(NodeId from, ToAuditor answer, Now now, Outputs<?> out);
 
-    /// Time has passed.
+    /// Resends requests and checks timeouts. Must be called regularly.
     void tick(Now now, Outputs<?> out);
 
     boolean isDone();
 
-    /// What is known so far.
+    /// Returns the results so far.
     R report();
 }

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Asks the replicas of a group what one key holds. Where they differ it asks once more, as of an entry that
-/// all of them have applied.
+/// Asks each replica of a group what it stores for one key. If the replies differ, it asks once more, and waits until
+/// every replica has applied the latest log entry that any of them reported.
 public final class KeyInquiry implements Inquiry<ShownKey> {
 
     private final GroupId group;
@@ -36,8 +36,10 @@ public final class KeyInquiry implements Inquiry<ShownKey> {
     private boolean isSecondLook;
     private boolean isDone;
 
-    /// @param hasLog false for Paxos. Its replicas may differ until they have repaired each other
-    /// @param away nodes that are not asked
+    /// Creates an inquiry that has not begun yet.
+    ///
+    /// @param hasLog true for Raft and false for Paxos. Paxos replicas may differ until they have repaired each other
+    /// @param away the nodes that are not asked
     public KeyInquiry(
             GroupId group,
             boolean hasLog,

@@ -8,10 +8,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// What the replicas of a group have shown of one key. Mutable.
+/// The rows that the replicas of a group have reported for one key. It decides whether replication lag can explain
+/// their differences. Mutable.
 final class Observations {
 
-    /// @param applied the entry as of which it was seen
+    /// One report of one replica.
+    ///
+    /// @param applied the index of the last log entry that the replica had applied when it read the row
     private record Seen(NodeId replica, long applied, HeldRow row) {}
 
     private final List<Seen> all = new ArrayList<>();
@@ -22,18 +25,19 @@ final class Observations {
         last.put(replica, row);
     }
 
-    /// The last row of each replica.
+    /// Returns the row that each replica has reported last.
     SortedMap<NodeId, HeldRow> last() {
         return last;
     }
 
-    /// Whether all replicas have shown the same at last.
+    /// Returns whether the last reports of all replicas are equal.
     boolean isSame() {
         List<HeldRow> rows = List.copyOf(last.values());
         return rows.stream().allMatch(row -> row.isSame(rows.getFirst()));
     }
 
-    /// For a register: whether all replicas have shown one row at some time, or else all have changed it.
+    /// Returns whether the replicas of a Paxos register are keeping up with each other. They are if all of them have
+    /// reported the same row at some time, or if the row has changed at every replica.
     boolean isFollowing() {
         return all.stream()
                         .anyMatch(
@@ -45,7 +49,7 @@ final class Observations {
         return all.stream().anyMatch(one -> one.replica().equals(replica) && fits.test(one.row()));
     }
 
-    /// Whether no order of events explains what was seen.
+    /// Returns whether the reports contradict each other, so that no order of events explains them.
     boolean isContradictory() {
         for (Seen one : all) {
             for (Seen other : all) {
@@ -58,7 +62,7 @@ final class Observations {
     }
 
     private static boolean contradict(Seen earlier, Seen later) {
-        // Nobody can tell when a row went that is not there any more.
+        // An absent row proves nothing about earlier entries, because the time of its deletion is unknown.
         boolean wasThere = later.row().exists() && later.row().index() <= earlier.applied();
         return (wasThere || earlier.applied() == later.applied())
                 && !earlier.row().isSame(later.row());

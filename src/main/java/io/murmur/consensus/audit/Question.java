@@ -21,13 +21,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// One question to some replicas, which is asked again until all have answered or there is no hope. Mutable.
+/// One request of an audit to several replicas. It is resent until all replicas have replied or the retries are used
+/// up. Mutable.
 ///
-/// An answer counts when the replica follows a leader that answers, too. Else nobody may know yet that the last
-/// writes are committed, of which clients were told.
+/// In a Raft group, a reply counts only if the replica follows a leader that also replies. Without a leader, the
+/// replicas may not know yet that the last acknowledged writes are committed.
 final class Question {
 
-    /// Some seconds in all: an election, or a follower that hears late what is committed, is no fault.
+    /// The retry schedule, which lasts several seconds in total. This leaves time for an election, or for a follower
+    /// that learns the commit index late.
     private static final Patience PATIENCE = new Patience(200, 1_000, 7);
 
     private final long number;
@@ -38,13 +40,15 @@ final class Question {
     private final Poll poll;
     private final SortedMap<NodeId, ToAuditor> answers = new TreeMap<>();
     private final SortedMap<NodeId, Standing> standings = new TreeMap<>();
-    /// Whether somebody looks for a leader since it was asked last.
+    /// Whether a replica has been told to look for a leader since the request was last sent.
     private boolean hasSought;
 
-    /// @param number that of `message`
-    /// @param needed the entry that a replica must have applied before its answer counts
-    /// @param hasLog false for Paxos, which has no leader to wait for
-    /// @param heard replicas that have answered so far, or may
+    /// Creates a request that has not been sent yet.
+    ///
+    /// @param number the request id in `message`
+    /// @param needed the log index that a replica must have applied for its reply to count
+    /// @param hasLog true for Raft, and false for Paxos, which has no leader to wait for
+    /// @param heard the replicas that have replied so far, or that may still reply
     Question(
             long number, OfAudit message, long needed, boolean hasLog, Collection<NodeId> replicas, Set<NodeId> heard) {
         this.hasLog = hasLog;
@@ -69,7 +73,7 @@ final class Question {
             poll.agree(from);
         } else if (!isLed(standing)) {
             if (!hasSought) {
-                // One replica only: if all of them campaigned at once, none would win.
+                // Tell only one replica. If all of them campaigned at once, none would win.
                 hasSought = true;
                 out.send(from, new GroupMessage.Seek());
             }
@@ -82,7 +86,7 @@ final class Question {
         return !hasLog || (standing.leader() != null && heard.contains(standing.leader()));
     }
 
-    /// Whether it is an answer to this kind of question.
+    /// Returns whether a reply has the type and size that this request expects.
     private boolean fits(ToAuditor answer) {
         return switch (message) {
             case AskDigests _ -> answer instanceof Digests;
@@ -107,24 +111,24 @@ final class Question {
         return poll.isOver();
     }
 
-    /// The answers of whole replicas that were far enough.
+    /// Returns the replies of the replicas that have all their rows and have applied the required log index.
     SortedMap<NodeId, ToAuditor> answers() {
         return answers;
     }
 
-    /// Who leads, as far as the replicas know; null if none knows it.
+    /// Returns the leader as far as the replicas know it, or null if none of them knows one.
     @Nullable
     NodeId leader() {
         NodeId leader = null;
         for (var one : standings.entrySet()) {
             NodeId named = one.getValue().leader();
-            // Nobody knows better than the leader.
+            // Prefer a replica that names itself as the leader.
             leader = leader == null || one.getKey().equals(named) ? named : leader;
         }
         return leader;
     }
 
-    /// How a replica that was asked is, as far as it was heard.
+    /// Returns the state of a replica, according to its last reply.
     ComparedReplicas.Replica stateOf(NodeId replica) {
         Standing standing = standings.get(replica);
         if (standing == null) {

@@ -29,28 +29,30 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Compares the replicas of one group, page by page. Lives for one comparison.
+/// Compares the rows of the replicas of one group, page by page, while clients keep writing. An instance runs one
+/// comparison.
 ///
-/// - It asks all replicas for the digests of the next page, each as it is at the moment.
-/// - Where they differ clients may just have written. So it asks what those keys hold, as of an entry that all of
-///   them have applied, and once more where that leaves it open.
-/// - What no order of events explains is a difference.
+/// 1. It asks all replicas for the digests of the next page. Each replica reports its current rows.
+/// 2. A digest may differ only because a client has just written the key. So it requests the differing keys again,
+///    once all replicas have applied the same log entry. It repeats this once if the result is still unclear.
+/// 3. It reports a key as differing if no order of events explains the replies.
 ///
-/// Paxos has no log to tell what is current. There a key differs if it still does after some seconds, although not all
-/// replicas have changed it.
+/// Paxos has no log index that says how current a replica is. There, a key is reported if it still differs after
+/// several seconds, unless it has changed at every replica in that time.
 ///
-/// Without rows it only looks whether all replicas apply the same log entries.
+/// If rows are not to be compared, it only checks that all replicas apply the same log entries.
 public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
 
-    /// How many keys are asked for at a time.
+    /// The maximum number of keys in one request.
     private static final int ASKED_MAX = 100;
-    /// With so many differing keys the comparison ends: more of them tell no more.
+    /// The comparison ends after this number of differing keys, because further keys would add no information.
     private static final int DIFFERING_MAX = 32;
 
-    /// Registers are looked at so often. The pause before a look doubles, from a millisecond to two seconds.
+    /// The maximum number of times that a Paxos register is checked. The pause doubles with each check, up to two
+    /// seconds.
     private static final int LOOKS_MAX = 12;
 
-    /// What was asked last.
+    /// The kind of the last request.
     private enum Phase {
         PAGE,
         FIRST_LOOK,
@@ -62,7 +64,7 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
     private final boolean reads;
     private final Correlations correlations;
     private final SortedMap<NodeId, Replica> replicas = new TreeMap<>();
-    /// The replicas that are still compared.
+    /// The replicas that still take part in the comparison.
     private final SortedSet<NodeId> left = new TreeSet<>();
     private final int leftMin;
     private final Set<NodeId> heard = new TreeSet<>();
@@ -71,25 +73,26 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
     private @Nullable Question question;
     private int looks;
 
-    /// When the next look at registers is due; null unless the comparison pauses.
+    /// The time of the next check of Paxos registers, or null if the comparison is not pausing.
     private @Nullable Long pausedUntilNanos;
 
     private long rows;
     private boolean isDone;
 
-    // The page.
-    /// The key behind which it begins; null for the first one.
+    /// The key after which the current page begins, or null for the first page.
     private @Nullable Key after;
-    /// Its last key; null if there are no more.
+    /// The last key of the current page, or null if it is the last page.
     private @Nullable Key upTo;
-    /// Its rows, as each replica that has one has shown it.
+    /// For each key of the current page, the digests from the replicas that have the key.
     private NavigableMap<Key, List<RowDigest>> page = new TreeMap<>();
-    /// The keys of it that have differed.
+    /// The keys of the current page whose digests have differed, and that are not yet explained.
     private NavigableMap<Key, Observations> doubtful = new TreeMap<>();
 
-    /// @param hasLog false for Paxos
-    /// @param reads whether to compare rows
-    /// @param away nodes that are not asked
+    /// Creates a comparison that has not begun yet.
+    ///
+    /// @param hasLog true for Raft and false for Paxos
+    /// @param reads true to compare the rows, false to compare only the positions in the log
+    /// @param away the nodes that are not asked
     public ReplicaComparison(
             GroupId group,
             boolean hasLog,
@@ -127,7 +130,7 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
         ask(Phase.PAGE, new Question(number, new AskDigests(number, after), 0, hasLog, left, heard), now, out);
     }
 
-    /// Asks what the doubtful keys hold.
+    /// Requests the rows of the keys whose digests have differed.
     private void look(Phase next, long applied, Now now, Outputs<?> out) {
         long number = correlations.next();
         List<Key> keys = List.copyOf(doubtful.keySet());
@@ -206,7 +209,7 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
         return Objects.requireNonNull(replicas.get(node)).state();
     }
 
-    /// Finds the keys that differ, up to where all replicas have looked.
+    /// Finds the keys whose digests differ, up to the last key that the pages of all replicas cover.
     private void compare(List<Digests> pages) {
         page = new TreeMap<>();
         doubtful = new TreeMap<>();
@@ -232,7 +235,7 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
         }
     }
 
-    /// Leaves the rest to the next page.
+    /// Ends the current page at `last`, and leaves the later keys to the next page.
     private void cutBehind(Key last) {
         if (upTo == null || last.compareTo(upTo) < 0) {
             upTo = last;
@@ -241,7 +244,7 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
         }
     }
 
-    /// Decides about the doubtful keys. Those stay that another look may decide.
+    /// Classifies each suspect key as equal or differing. Keys that are still unclear remain for the next check.
     private void judge(SortedMap<NodeId, Held> held) {
         int shown = doubtful.size();
         for (Held one : held.values()) {

@@ -12,11 +12,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What the replicas of a group say of one key.
+/// The result of a [KeyInquiry], which says what each replica of a group stores for one key.
 ///
-/// @param leader null if nobody who has answered knows it
-/// @param held what those have shown that have answered
-/// @param isContradictory whether replicas differ without a write that explains it
+/// @param leader the group's leader, or null if no replica that replied knows one
+/// @param held the row of each replica that replied
+/// @param isContradictory whether the replicas differ in a way that no write explains
 public record ShownKey(
         Key key,
         GroupId group,
@@ -30,19 +30,19 @@ public record ShownKey(
         held = Collections.unmodifiableSortedMap(new TreeMap<>(held));
     }
 
-    /// How a member of the group has answered.
+    /// Returns the state of one replica of the group.
     public State stateOf(NodeId replica) {
         return Objects.requireNonNull(replicas.get(replica)).state();
     }
 
-    /// The last log entry that the rows of a member include; 0 if it has not answered.
+    /// Returns the index of the last log entry that a replica's rows include, or 0 if the replica has not replied.
     public long appliedBy(NodeId replica) {
         return Objects.requireNonNull(replicas.get(replica)).applied();
     }
 
-    /// What a replica has shown.
+    /// Returns the row that a replica has reported.
     ///
-    /// @param replica one that has answered
+    /// @param replica a replica that has replied
     public HeldRow heldBy(NodeId replica) {
         return Objects.requireNonNull(held.get(replica));
     }

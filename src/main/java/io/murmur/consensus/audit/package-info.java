@@ -1,11 +1,11 @@
-/// Whether the replicas of a group hold the same rows, while clients write.
+/// Checks whether the replicas of a group hold the same rows, while clients keep writing.
 ///
-/// Entry classes: [ReplicaComparison] compares all rows of a group, [KeyInquiry] asks for one key. Neither asks
-/// the leader for anything that a follower could not tell, and nothing is changed or locked.
+/// [ReplicaComparison] compares all rows of a group, and [KeyInquiry] examines one key. Both send the same requests
+/// to the leader and to the followers. They neither change nor lock anything.
 ///
-/// Replicas apply the same entries at different times, so two of them may differ without fault. [Observations] says
-/// when they may not: a row that is still there as of entry 9, and was put there by entry 5, was there as of 5, 6,
-/// 7, 8 and 9 at every replica.
+/// Replicas apply the same entries at different times, so two healthy replicas can differ. [Observations] decides
+/// when a difference is an error. For example, if entry 5 wrote a row that still exists at entry 9, then every
+/// replica must have that row at entries 5 to 9.
 @NullMarked
 package io.murmur.consensus.audit;
 

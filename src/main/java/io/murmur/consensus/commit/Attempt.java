@@ -30,17 +30,19 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// One attempt to commit a [ClientTransaction]. Not thread-safe.
+/// One attempt to commit a [ClientTransaction]. It runs the rounds that lock and prepare the participants, and then
+/// has the transaction decided. Not thread-safe.
 ///
 /// | commands | rounds before the decision |
 /// |---|---|
-/// | each group can execute its own ([Split]) | prepare, and again in the groups whose results depend on the time |
-/// | others | lock, then any fetches while they run here, then prepare |
+/// | each group can execute its own part ([Split]) | prepare; repeated in the groups whose results depend on the time |
+/// | all others | lock; fetch rows while the commands run on this node; prepare |
 ///
-/// The time of the transaction is the latest time at which a group has taken its locks.
+/// The time of the transaction is the latest time at which any group has taken its locks.
 ///
-/// A participant waits for a lock only if the attempt can hold none in a higher group, so there are no deadlocks. The
-/// first attempt asks all groups at once, and only the last one may wait. Later attempts ask one after the other.
+/// A participant waits for a lock only if the attempt cannot hold a lock in a group with a higher number. This rules
+/// out deadlocks. The first attempt asks all groups at once, and only the last group may wait. Later attempts ask the
+/// groups one after the other, and each group may wait.
 final class Attempt {
 
     private static final Reply NO_ROOM = new Reply.Failure(
@@ -57,10 +59,13 @@ final class Attempt {
 
     /// Whether every group has taken its locks.
     private boolean isLocked;
-    /// The last reply of each group that was asked.
+    /// The last reply of each group that has been asked.
     private final SortedMap<GroupId, Rounds.Vote> votes = new TreeMap<>();
 
-    /// @param split null if the commands run here
+    /// Creates an attempt with a new transaction id.
+    ///
+    /// @param split the commands of each group, or null if the commands run on this node
+    /// @param isInOrder whether the groups are asked for their locks one after the other
     Attempt(ClientTransaction request, List<GroupId> groups, @Nullable Split split, boolean isInOrder) {
         this.request = request;
         this.supplies = request.supplies;
@@ -91,7 +96,8 @@ final class Attempt {
                 isTimed ? () -> chooseTime(parts) : () -> decide(parts.merge(this::replyOf)));
     }
 
-    /// Has the groups prepare that have only taken their locks, and then decides.
+    /// Chooses the time of the transaction after the first round. The groups that have only taken their locks then
+    /// prepare at that time, and the decision follows.
     private void chooseTime(Split parts) {
         isLocked = true;
         SortedMap<GroupId, TimedVote> first = new TreeMap<>();
@@ -129,7 +135,7 @@ final class Attempt {
         return Objects.requireNonNull(Objects.requireNonNull(votes.get(group)).reply());
     }
 
-    /// Takes the locks in the groups from a place on.
+    /// Takes the locks in the groups from index `from` onwards.
     private void acquire(int from, Stage stage, Function<GroupId, GroupOperation> steps, Runnable then) {
         int count = header.groups().size();
         int to = isInOrder ? from + 1 : count;
@@ -140,7 +146,7 @@ final class Attempt {
                 to == count ? then : () -> acquire(to, stage, steps, then));
     }
 
-    /// Runs a round, and aborts unless all agree.
+    /// Runs one round. Continues with `then` if all groups agree, and otherwise aborts the attempt.
     private void ask(List<GroupId> groups, Stage stage, Function<GroupId, GroupOperation> steps, Runnable then) {
         request.send(groups, stage, steps, round -> {
             votes.putAll(round.votes());
@@ -161,7 +167,7 @@ final class Attempt {
                 || vote.is(TransactionStep.PREPARED);
     }
 
-    // Commands that run here.
+    // Commands that run on this node.
 
     private void lock() {
         SortedMap<GroupId, List<Key>> keys = operation.keysByGroup();
@@ -178,7 +184,8 @@ final class Attempt {
         acquire(0, Stage.LOCK, steps, () -> runWith(header.groups()));
     }
 
-    /// The source of a script, or the stored reply of `KV.ONCE`, which such a command reads before its keys.
+    /// Returns the hidden row that the commands read before their keys, or null if there is none. That row is the
+    /// source of a script or the stored reply of `KV.ONCE`. A dry run without any rows finds it.
     private @Nullable Key firstHiddenRow() {
         try {
             var _ = execute(open());
@@ -186,7 +193,7 @@ final class Attempt {
         } catch (RemoteRows.Missing missing) {
             return HiddenKeys.isScript(missing.key()) || HiddenKeys.isAnswer(missing.key()) ? missing.key() : null;
         } catch (Aborted | CommandDefect _) {
-            // It happens again in the real run.
+            // The real run fails in the same way, and reports the error.
             return null;
         }
     }
@@ -203,7 +210,7 @@ final class Attempt {
                 : supplies.engine().runKnown(operation.commands().getFirst(), keys, request.client);
     }
 
-    /// Runs the commands with the rows that these groups have just sent.
+    /// Runs the commands with the rows that the given groups have just sent.
     private void runWith(List<GroupId> senders) {
         senders.forEach(group -> rows.add(group, LockedRows.of((Reply.Bulk) replyOf(group))));
         if (isTimed && operation.watched().stream().anyMatch(watched -> rows.isDue(watched.key()))) {
@@ -243,7 +250,7 @@ final class Attempt {
             return;
         }
         Function<GroupId, StagedChanges> changes = rows.divide(keys);
-        // Groups without changes vote, too. That shows that no lock was lost while the commands ran.
+        // Groups without changes vote too. Their votes prove that no lock was lost while the commands ran.
         ask(
                 header.groups(),
                 Stage.PREPARE,
@@ -255,12 +262,15 @@ final class Attempt {
                 });
     }
 
-    // The end.
+    // Ending the attempt.
 
+    /// Aborts the attempt after a round in which not all groups agreed, and then retries or replies to the client.
+    ///
     /// @param wasLastRound whether every group has been asked to prepare
     private void abort(boolean wasLastRound, Rounds.Round round) {
         if (header.isTwoPhase() && wasLastRound && round.all(vote -> agrees(vote) || vote.isUnknown())) {
-            // All may have prepared, and then an operator may commit. So the home group decides.
+            // All groups may have prepared, and an operator may then commit. So only the home group can decide the
+            // abort.
             abortAtHome(() -> request.fail(round));
             return;
         }
@@ -277,7 +287,7 @@ final class Attempt {
     }
 
     private void release() {
-        // A group that has refused to prepare has nothing, unless the keys were locked before.
+        // A group that has refused to prepare holds no locks, unless an earlier round has locked its keys.
         List<GroupId> holders = votes.entrySet().stream()
                 .filter(one -> split == null
                         || isLocked
@@ -289,6 +299,7 @@ final class Attempt {
         supplies.recovery().ended(header.id(), false);
     }
 
+    /// Commits the transaction after all groups have prepared it.
     private void decide(Reply reply) {
         if (!header.isTwoPhase()) {
             commitAtHome(reply);
@@ -301,7 +312,9 @@ final class Attempt {
         }
     }
 
-    /// A home group that has nothing of the transaction may have committed and forgotten it.
+    /// Proposes an abort to the home group, and runs `ifAborted` if that step has aborted the transaction. Otherwise
+    /// the outcome is unknown, because a home group without a record of the transaction may have committed and
+    /// forgotten it.
     private void abortAtHome(Runnable ifAborted) {
         BiConsumer<Resolution, Rounds.Round> decided = (resolution, _) -> {
             if (resolution == Resolution.ABORTED
@@ -314,7 +327,7 @@ final class Attempt {
         endAtHome(false, decided, _ -> {});
     }
 
-    /// Two phases: the decision is on this node's disk.
+    /// Continues a two-phase commit after the decision has reached this node's disk.
     private void commitLogged(Reply reply) {
         request.timeline().add(Stage.DECIDE);
         endAtHome(true, (_, round) -> request.timeline().add(Stage.COMMIT, round), round -> answerLate(reply, round));
@@ -323,7 +336,7 @@ final class Attempt {
         }
     }
 
-    /// Three phases: the home group stores the decision, unless another node has had it abort.
+    /// Decides a three-phase commit. The home group stores the commit, unless another node has already made it abort.
     private void commitAtHome(Reply reply) {
         List<Reply> committed = new ArrayList<>(1);
         BiConsumer<Resolution, Rounds.Round> decided = (resolution, round) -> {
@@ -335,7 +348,7 @@ final class Attempt {
                         request.answer(CommitMeter.Event.COMMITTED, reply);
                     }
                 }
-                // Only this step could have committed it.
+                // Only this step could have committed the transaction, so a retry is safe.
                 case ABORTED, ENDED -> request.retry(header.groups(), split);
                 case UNDECIDED -> request.giveUp();
             }

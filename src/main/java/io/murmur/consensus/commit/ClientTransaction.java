@@ -29,19 +29,20 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The request of a client whose keys are in several groups, from its first attempt to its reply. Not thread-safe.
+/// A client's request whose keys are in several groups, from its first attempt until its reply. Not thread-safe.
 ///
-/// A request that only reads first tries without locks. Otherwise each attempt is an [Attempt]. A blocking command that
-/// finds nothing waits without locks until one of its keys changes, and then begins again.
+/// A read-only request is first tried without locks. Every other try is an [Attempt]. A blocking command that finds
+/// nothing waits without locks until one of its keys changes, and then starts again.
 final class ClientTransaction {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
-    /// Even at the end of the time that a request has, a round gets this much.
+    /// The minimum timeout of a round, which applies even when the request has almost no time left.
     private static final int ROUND_MILLIS_MIN = 500;
-    /// The groups usually take their locks within this time. A key that expires earlier costs another round.
+    /// The time within which the groups usually take their locks. A key that expires sooner than this costs an extra
+    /// round.
     private static final int DEADLINE_MILLIS = 1_000;
 
-    /// As much as a single group replies with.
+    /// The maximum total size of the replies in one attempt. It equals the limit for the reply of a single group.
     private static final long REPLY_BYTES_MAX = 29 << 20;
 
     private static final Reply UNANSWERED =
@@ -57,12 +58,12 @@ final class ClientTransaction {
     private CrossGroup operation;
     private Timeline timeline;
     private long untilNanos;
-    /// What the current attempt has received.
+    /// The total size of the replies that the current attempt has received.
     private long replyBytes;
 
     private boolean isAnswered;
 
-    /// Whether a key has expired between the prepare steps of an earlier attempt.
+    /// Whether a key expired between the prepare steps of an earlier attempt.
     private boolean hasMissedDeadline;
 
     ClientTransaction(GroupRequest call, CrossGroup operation, int timeoutMillis, Supplies supplies) {
@@ -98,7 +99,8 @@ final class ClientTransaction {
         }
     }
 
-    /// False during a rolling upgrade, while some leaders may know only the untimed steps.
+    /// Returns whether the groups can share one transaction time. It is false during a rolling upgrade, while some
+    /// leaders may support only the steps without a time.
     boolean hasTransactionTime(GroupId group) {
         return supplies.host().surroundingsOf(group).hasTransactionTime();
     }
@@ -108,7 +110,7 @@ final class ClientTransaction {
         new Attempt(this, groups, split, isInOrder).begin();
     }
 
-    /// Sends an operation to each of some groups, within the time that is left.
+    /// Sends an operation to each of the given groups, with the remaining time of the request as the timeout.
     void send(
             Collection<GroupId> groups,
             Stage stage,
@@ -127,7 +129,8 @@ final class ClientTransaction {
         return replyBytes <= REPLY_BYTES_MAX;
     }
 
-    /// If no key changes between two rounds, all had their values at the moment between them.
+    /// Runs a read-only transaction in two rounds without locks. If no key changes between the rounds, all values
+    /// were current at one moment between them.
     private void observe(List<GroupId> groups, Split split) {
         SortedMap<GroupId, List<Key>> keys = operation.keysByGroup();
         send(
@@ -167,12 +170,13 @@ final class ClientTransaction {
         });
     }
 
-    /// A flush has refused an attempt. The next one begins when all groups accept transactions again.
+    /// Retries after a flush has refused an attempt. The next attempt begins when all groups accept transactions
+    /// again.
     void retryAfterFlush(List<GroupId> groups, @Nullable Split split) {
         send(groups, Stage.LOCK, _ -> new TransactionStep.Observe(List.of()), _ -> retry(groups, split));
     }
 
-    /// An attempt has aborted because of another transaction. The next one waits for its locks.
+    /// Retries after an attempt has conflicted with another transaction. The next attempt waits for its locks.
     void retry(List<GroupId> groups, @Nullable Split split) {
         if (supplies.host().now().hasReached(untilNanos)) {
             answer(CommitMeter.Event.FAILED, CONTENDED);
@@ -182,7 +186,8 @@ final class ClientTransaction {
         }
     }
 
-    /// See [TransactionStep.Prepare]. After a missed deadline, every group with an expiring key waits for the time.
+    /// Returns the deadline for [TransactionStep.Prepare]. After a missed deadline it is practically infinite, so
+    /// that every group with an expiring key waits for the time of the transaction.
     long deadlineMillis() {
         return hasMissedDeadline ? Item.NEVER - 1 : supplies.host().now().wallMillis() + DEADLINE_MILLIS;
     }
@@ -192,7 +197,7 @@ final class ClientTransaction {
         retry(groups, split);
     }
 
-    /// Waits until a key of a blocking command holds something else than it did in the last attempt.
+    /// Waits until a key of a blocking command has a different value than it had in the last attempt.
     void await(Blocked blocked, StoredKeys seen) {
         operation = operation.with(blocked.again());
         long waitedMillis = (supplies.host().now().nanos() - beganNanos) / NANOS_PER_MILLI;
@@ -239,7 +244,7 @@ final class ClientTransaction {
         }
     }
 
-    /// Ends the request after a round that had an error or a missing reply. Nothing of it takes effect.
+    /// Fails the request after a round with an error or a missing reply. The transaction has no effect.
     void fail(Rounds.Round round) {
         for (Rounds.Vote vote : round.votes().values()) {
             if (vote.reply() instanceof Reply.Failure failure) {
@@ -250,7 +255,7 @@ final class ClientTransaction {
         answer(CommitMeter.Event.FAILED, UNANSWERED);
     }
 
-    /// Tells the client that the outcome is unknown. No reply follows.
+    /// Reports to the client that the outcome is unknown. No reply is sent afterwards.
     void giveUp() {
         isAnswered = true;
         supplies.counts().count(CommitMeter.Event.FAILED);

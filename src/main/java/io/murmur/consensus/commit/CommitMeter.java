@@ -2,29 +2,31 @@ package io.murmur.consensus.commit;
 
 import java.util.List;
 
-/// Takes what a coordinator does and hears, for metrics and operators.
+/// Receives the events of a [Coordinator] and the blocked transactions that it knows of, for metrics and operators.
 public interface CommitMeter {
 
-    /// What is counted. The names are labels of a metric.
+    /// The events that are counted. Their names are the values of a metric label.
     enum Event {
         COMMITTED,
-        /// A transaction that only reads has needed no locks.
+        /// A read-only transaction has completed without locks.
         READ,
-        /// A watched key had changed.
+        /// A transaction was discarded because a watched key had changed.
         DISCARDED,
-        /// An attempt has met a lock, and another one follows.
+        /// An attempt has conflicted with another transaction, and is retried.
         RETRIED,
         /// The client got an error instead of results.
         FAILED,
-        /// This node has ended a transaction that its client's request had left open, with an outcome that it proposed.
+        /// This node has ended a transaction that a client's request had left open, with the outcome that this node
+        /// proposed.
         RECOVERED,
-        /// This node has sent the groups an outcome that was known before. That may happen several times for one
-        /// transaction, and after it has ended.
+        /// This node has sent the groups an outcome that had already been decided. This can happen several times for
+        /// one transaction, even after the transaction has ended.
         RELAYED
     }
 
     void count(Event event);
 
-    /// The two-phase transactions of the cluster that wait for their coordinators, as far as this node has heard.
+    /// Publishes the two-phase transactions in the cluster that are waiting for their coordinators, as far as this
+    /// node knows.
     void show(List<BlockedTransaction> blocked);
 }

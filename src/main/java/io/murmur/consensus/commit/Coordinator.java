@@ -20,7 +20,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/// Coordinates the transactions of a node's clients, and ends those that others have left open. Not thread-safe.
+/// Coordinates the transactions of this node's clients whose keys are in several Raft groups. It also ends
+/// transactions that other coordinators have left open. Each node has one coordinator, which the shard calls. Not
+/// thread-safe.
 public final class Coordinator {
 
     private final Caller self;
@@ -28,7 +30,11 @@ public final class Coordinator {
     private Decisions decisions;
     private long lastNumber;
 
-    /// @param limits of the commands that run here; their surroundings are those of the host
+    /// Creates the coordinator of one process.
+    ///
+    /// @param stored the commit decisions that were found on disk
+    /// @param limits the limits for commands that run on this node. Their environment comes from `host`, not from
+    ///     `limits`
     public Coordinator(
             Caller self,
             Decisions stored,
@@ -68,42 +74,44 @@ public final class Coordinator {
         return decisions;
     }
 
-    /// The files of this node were replaced by empty ones. The open decisions are logged there.
+    /// Switches to the decisions of new, empty files, which have replaced this node's corrupt files. The open commits
+    /// are logged again in the new files.
     public void continueWith(Decisions blank) {
         blank.takeOver(decisions, supplies.host());
         decisions = blank;
     }
 
-    /// Begins the request of a client. The host is told how it ends.
+    /// Begins a client's request. Its outcome is reported to the [CoordinatorHost].
     public void submit(GroupRequest call, CrossGroup operation, int timeoutMillis) {
         new ClientTransaction(call, operation, timeoutMillis, supplies).begin();
     }
 
-    /// Whether a request to a group comes from a coordinator instead of a client.
+    /// Returns whether the request with this id comes from a coordinator rather than from a client.
     public static boolean hasSent(long id) {
         return Rounds.isOwn(id);
     }
 
-    /// The reply to [CoordinatorHost#call].
+    /// Handles the reply to a [CoordinatorHost#call].
     public void answered(long id, Reply reply, Served served) {
         supplies.rounds().ended(id, new Rounds.Vote(reply, true, served));
     }
 
-    /// There was no reply to [CoordinatorHost#call].
+    /// Handles a [CoordinatorHost#call] that has ended without a reply.
     public void gaveUp(long id, boolean mayHaveRun) {
         supplies.rounds().ended(id, new Rounds.Vote(null, mayHaveRun, null));
     }
 
-    /// Whether a blocking request of this coordinator still has to wait.
+    /// Returns whether a blocking request of this coordinator should keep waiting.
     public boolean isAwaited(long id) {
         return supplies.rounds().isAwaited(id);
     }
 
+    /// Handles a report that a transaction has stayed open for too long.
     public void receive(GroupMessage.InDoubt doubt) {
         supplies.recovery().receive(doubt);
     }
 
-    /// Ends the blocked transactions of a node without it.
+    /// Ends the blocked transactions of another coordinator without that coordinator, at an operator's request.
     public void resolve(NodeId coordinator, Consumer<Map<TransactionId, Resolution>> then) {
         supplies.recovery().resolve(coordinator, then);
     }

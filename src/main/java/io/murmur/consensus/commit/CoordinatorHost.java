@@ -11,34 +11,35 @@ import io.murmur.machine.Now;
 import io.murmur.resp.Reply;
 import java.util.function.Consumer;
 
-/// What a [Coordinator] sees and does. No method calls the coordinator back.
+/// The interface through which a [Coordinator] reaches the outside world: the clock, the groups, the log and the
+/// clients. No method may call the coordinator before it returns.
 public interface CoordinatorHost {
 
     Now now();
 
-    /// The monotonic time, which goes on during a long command.
+    /// Returns the current monotonic time. Unlike [#now], it advances during a long command.
     long runningNanos();
 
-    /// Sends a request to the leader of a group. [Coordinator#answered] or [Coordinator#gaveUp] follows.
+    /// Sends a request to the leader of a group. The host later calls [Coordinator#answered] or [Coordinator#gaveUp].
     void call(GroupId group, GroupRequest request, int timeoutMillis);
 
-    /// Sends a message to all nodes, this one included.
+    /// Sends a message to all nodes, including this node.
     void announce(GroupMessage.InDoubt blocked);
 
-    /// Whether the log of this node takes decisions.
+    /// Returns whether this node's log can currently store decisions.
     boolean mayLog();
 
-    /// Adds a record to the log of this node. [Decisions#synced] follows.
+    /// Adds a record to this node's log. The host calls [Decisions#synced] when the record is on disk.
     void log(Consumer<BytesWriter> record);
 
     Surroundings surroundingsOf(GroupId group);
 
-    /// See [CallerStep#answer].
+    /// Sends the reply to a client's request. See [CallerStep#answer].
     void answer(long id, Reply reply, Served served);
 
-    /// See [CallerStep#giveUp].
+    /// Reports that a client's request has ended without a reply. See [CallerStep#giveUp].
     void giveUp(long id, boolean mayHaveRun);
 
-    /// See [CallerStep#isAwaited].
+    /// Returns whether the client of a blocking command is still waiting. See [CallerStep#isAwaited].
     boolean isAwaited(long id);
 }

@@ -19,17 +19,18 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// The decisions of two-phase commits that are on this node's disk. Only commits are logged, and they are kept until
-/// all participants have applied them. Not thread-safe.
+/// The coordinator's log of two-phase commit decisions on this node's disk. Only commits are logged (presumed abort),
+/// and each is kept until all participants have applied it. Not thread-safe.
 ///
-/// A transaction without a decision has aborted, provided that the disk has lost nothing since it began. So each
-/// transaction names the *lineage* of these decisions, which a loss of data ends.
+/// A transaction without a logged decision has aborted, but only if the disk has lost no data since the transaction
+/// began. To check this, each transaction id contains the *lineage* of these decisions. The lineage is a random
+/// number that changes after a loss of data.
 public final class Decisions {
 
-    /// There has been no two-phase commit since the last loss of data.
+    /// The lineage when there has been no two-phase commit since the last loss of data.
     private static final long NO_LINEAGE = 0;
 
-    /// A full disk may hold a decision back for longer than a client should wait.
+    /// The longest time that a client waits for a decision to be synced. A full disk can delay the sync for longer.
     private static final int SYNC_MILLIS_MAX = 5_000;
 
     private record Unsynced(TransactionId id, Runnable then) {}
@@ -39,18 +40,21 @@ public final class Decisions {
     private final long incarnation;
     private long lineage = NO_LINEAGE;
     private final Map<TransactionId, TransactionHeader> commits = new LinkedHashMap<>();
-    /// They go to the log with the next decision, so that they cause no sync of their own.
+    /// The commits that all participants have applied. They are logged with the next decision, so they need no extra
+    /// sync.
     private final List<TransactionId> ended = new ArrayList<>();
 
     private final ArrayDeque<Unsynced> unsynced = new ArrayDeque<>();
     private final ArrayDeque<Deadline> deadlines = new ArrayDeque<>();
-    /// How many of `unsynced` are in the log.
+    /// The number of entries at the head of `unsynced` that have been appended to the log.
     private int appended;
 
     private boolean hasChanged;
 
-    /// @param incarnation of the node's data
-    /// @param checkpoint null if there is none
+    /// Restores the decisions from a checkpoint.
+    ///
+    /// @param incarnation the incarnation of the node's data
+    /// @param checkpoint the last checkpoint, or null if there is none
     public Decisions(long incarnation, byte @Nullable [] checkpoint) {
         this.incarnation = incarnation;
         if (checkpoint != null) {
@@ -70,8 +74,8 @@ public final class Decisions {
         hasChanged = true;
     }
 
-    /// The lineage for a new transaction. If a crash loses a new one, its transactions count as those of an earlier
-    /// one.
+    /// Returns the lineage for a new transaction, and chooses one if there is none. If a crash loses a new lineage,
+    /// its transactions are treated as transactions from before a loss of data.
     long lineage(RandomGenerator random) {
         if (lineage == NO_LINEAGE) {
             lineage = random.nextLong() | 1;
@@ -80,15 +84,15 @@ public final class Decisions {
         return lineage;
     }
 
-    /// Whether no decision about a transaction of this node can have been lost.
+    /// Returns whether a decision about this transaction, which this node has coordinated, cannot have been lost.
     boolean isCompleteFor(TransactionId id) {
         return id.lineage() == lineage;
     }
 
     /// Logs a commit.
     ///
-    /// @param then runs when it is on the disk
-    /// @param late runs if that takes too long; `then` may still follow
+    /// @param then runs when the commit is on disk
+    /// @param late runs if the sync takes too long. `then` may still run afterwards
     void commit(TransactionHeader header, CoordinatorHost host, Runnable then, Runnable late) {
         deadlines.add(new Deadline(header.id(), host.now().nanosAfterMillis(SYNC_MILLIS_MAX), late));
         log(header, host, then);
@@ -119,7 +123,7 @@ public final class Decisions {
         return Collections.unmodifiableCollection(commits.values());
     }
 
-    /// All participants have applied a transaction.
+    /// Drops a commit that all participants have applied.
     void end(TransactionId id) {
         if (commits.remove(id) != null) {
             ended.add(id);
@@ -127,12 +131,12 @@ public final class Decisions {
         }
     }
 
-    /// The records that were written so far are in the log.
+    /// Records that the decisions written so far are being appended to the log.
     public void appended() {
         appended = unsynced.size();
     }
 
-    /// The records up to the last [#appended] are on the disk.
+    /// Records that the decisions up to the last call of [#appended] are on disk, and continues their transactions.
     public void synced() {
         for (; appended > 0; appended--) {
             Unsynced one = unsynced.remove();
@@ -143,7 +147,7 @@ public final class Decisions {
         }
     }
 
-    /// Logs the open commits of other decisions, whose files were replaced.
+    /// Logs the open commits of `earlier` again, because the files that held them have been replaced.
     void takeOver(Decisions earlier, CoordinatorHost host) {
         LookupTable<TransactionId, Runnable> waiting = new LookupTable<>();
         earlier.unsynced.forEach(one -> waiting.put(one.id(), one.then()));
@@ -156,7 +160,7 @@ public final class Decisions {
         return hasChanged;
     }
 
-    /// Returns a copy of the state, which another thread may write.
+    /// Returns a writer for a copy of the current state. The writer may run on another thread.
     public Consumer<BytesWriter> beginCheckpoint() {
         hasChanged = false;
         long current = lineage;

@@ -16,42 +16,45 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Takes Raft groups through the steps of one flush. All groups finish a [FlushStep] before the next one begins. So no
-/// transaction across groups can read from a group that is not marked yet and write to one that is.
+/// Coordinates one `FLUSHDB` or `FLUSHALL` across Raft groups. Not thread-safe.
 ///
-/// If a group loses its leader, all groups begin again, because old data may have left that group. Not thread-safe.
+/// All groups finish a [FlushStep] before the next step begins. A transaction across groups therefore cannot read
+/// from a group that has not marked its old keys yet, and write to a group that has.
+///
+/// If a group loses its leader, all groups start again, because old data may have moved out of that group.
 public final class FlushCoordinator {
 
     private static final int ATTEMPTS_MAX = 8;
 
-    /// Limits the elections and deleted pages at a time, so that other clients are not delayed.
+    /// The maximum number of concurrent steps that can cause an election or delete a page of keys. The limit keeps a
+    /// flush from delaying other clients.
     private static final int SLOW_STEPS_AT_ONCE = 16;
 
-    /// The limit for the steps that transactions wait for.
+    /// The maximum number of all other concurrent steps. It is higher, because transactions wait for these steps.
     private static final int QUICK_STEPS_AT_ONCE = 256;
 
-    /// How a flush has ended.
+    /// The outcome of a flush.
     public enum Ending {
         /// No data from before the flush is left.
         COMPLETE,
-        /// A node has an earlier version.
+        /// A node runs an older version that does not support these steps.
         UNSUPPORTED,
         FAILED
     }
 
-    /// Sends the steps, and receives the result.
+    /// Sends the steps to the groups, and receives the outcome.
     public interface Host {
         /// Sends a step to the leader of a group.
         ///
-        /// @param then gets the reply later; nil if there was none in time
+        /// @param then is called later with the reply, or with nil after a timeout
         void send(GroupId group, FlushStep step, Consumer<Reply> then);
 
-        /// Whether the client still waits.
+        /// Returns whether the client is still waiting.
         boolean isAwaited();
 
-        /// Receives the result.
+        /// Receives the outcome of the flush.
         ///
-        /// @param deleted how many keys were certainly deleted
+        /// @param deleted the number of keys that are known to have been deleted
         /// @param mayHaveDeleted false if the flush had no effect
         void ended(Ending ending, long deleted, boolean mayHaveDeleted);
     }
@@ -63,7 +66,8 @@ public final class FlushCoordinator {
     private final int databases;
     private final Host host;
 
-    /// The groups that have begun this attempt and are not complete.
+    /// The groups that have begun this attempt and have not finished it, each with the token that its leader
+    /// returned.
     private final SortedMap<GroupId, Long> tokens = new TreeMap<>();
 
     private final ArrayDeque<Task> tasks = new ArrayDeque<>();
@@ -74,13 +78,13 @@ public final class FlushCoordinator {
     private long deleted;
     private boolean hasMarked;
 
-    /// Set if another attempt would not help.
+    /// The outcome to report. It is set only if another attempt would not help.
     private @Nullable Ending ending;
 
     /// Creates the coordinator of one flush.
     ///
-    /// @param commits whether a group takes part in transactions across groups
-    /// @param databases the set of databases, with one bit for each
+    /// @param commits tests whether a group takes part in transactions across groups
+    /// @param databases the databases to flush, as a bit set
     public FlushCoordinator(
             List<GroupId> groups, Predicate<GroupId> commits, int databases, Host host, Safeguards safeguards) {
         this.groups = groups;

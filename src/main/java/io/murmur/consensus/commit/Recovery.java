@@ -16,26 +16,26 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Ends the transactions that no request of a client works on any more. Not thread-safe.
+/// Ends the transactions that are still open although no client request is working on them. Not thread-safe.
 ///
-/// | transaction | what this node does |
+/// | transaction | action of this node |
 /// |---|---|
-/// | three-phase, of any node | proposes an abort; the home group may answer that it has committed |
-/// | two-phase, its own, with a logged decision | commits |
-/// | two-phase, its own, without one | aborts |
-/// | two-phase, its own, from before a loss of data | commits if all participants have prepared, else aborts |
-/// | two-phase, of another node | as in the line above, but only an operator lets it commit |
+/// | three-phase, of any node | proposes an abort; the home group may reply that it has committed |
+/// | two-phase, of this node, with a logged decision | commits |
+/// | two-phase, of this node, without a logged decision | aborts |
+/// | two-phase, of this node, from before a loss of data | commits if all groups have prepared, otherwise aborts |
+/// | two-phase, of another node | the same as the previous row, but it commits only at an operator's request |
 ///
-/// Committing by the votes is safe even if the coordinator is alive: it never tells a client of an abort, or releases a
-/// lock, before a participant has refused or the home group has aborted.
+/// Committing on the basis of the votes is safe even if the coordinator is alive. A coordinator neither reports an
+/// abort to a client nor releases a lock until a participant has refused or the home group has aborted.
 final class Recovery {
 
-    /// The pause before a node looks at a blocked transaction again, or retries a logged commit.
+    /// The pause before this node checks a blocked transaction again, or retries a logged commit.
     private static final int AGAIN_MILLIS = 1_000;
-    /// A transaction counts as blocked for so long after the last report.
+    /// How long a transaction counts as blocked after the last report about it.
     private static final int BLOCKED_MILLIS = 2_500;
     private static final int LOOK_MILLIS = 100;
-    /// A start may find many logged commits.
+    /// The maximum number of logged commits that are retried at once. A restart may find many of them.
     private static final int RETRIES_AT_ONCE = 256;
 
     private record Blocked(BlockedTransaction shown, long heardNanos) {}
@@ -46,7 +46,7 @@ final class Recovery {
     private final Supplier<Decisions> decisions;
     private final CommitMeter counts;
     private final Safeguards safeguards;
-    /// The transactions that this node works on, here or for a client.
+    /// The transactions that this node is working on, either in this class or for a client.
     private final Set<TransactionId> busy = new LinkedHashSet<>();
 
     private final Map<TransactionId, Blocked> blocked = new LinkedHashMap<>();
@@ -71,11 +71,13 @@ final class Recovery {
         this.retryNanos = lookNanos;
     }
 
-    /// The request of a client works on this transaction until [#ended].
+    /// Records that a client's request is working on this transaction, until [#ended] is called.
     void begun(TransactionId id) {
         busy.add(id);
     }
 
+    /// Records that this node has stopped working on a transaction.
+    ///
     /// @param isComplete whether all participants have confirmed the outcome
     void ended(TransactionId id, boolean isComplete) {
         busy.remove(id);
@@ -121,7 +123,10 @@ final class Recovery {
         }
     }
 
-    /// @param then is told `UNDECIDED` also if some participant has not confirmed the outcome
+    /// Proposes an outcome to the home group, and ends the transaction as that group decides.
+    ///
+    /// @param then receives the outcome. It also receives `UNDECIDED` if any participant has not confirmed the
+    ///     outcome
     private void decide(TransactionHeader header, boolean commits, Consumer<Resolution> then) {
         termination.decide(header, commits, new Termination.Listener() {
             private Resolution outcome = Resolution.UNDECIDED;
@@ -143,7 +148,10 @@ final class Recovery {
         });
     }
 
-    /// A participant that has finished a commit also answers that it has nothing. The home group then knows better.
+    /// Asks all participants for their votes, and ends the transaction if the votes allow it.
+    ///
+    /// A participant that has already finished a commit also replies that it has no record of the transaction.
+    /// Proposing an abort is still safe then, because the home group replies that the transaction has committed.
     private void askForVotes(TransactionHeader header, boolean mayCommit, Consumer<Resolution> then) {
         termination.send(header.groups(), new TransactionStep.Inquire(header.id()), round -> {
             boolean isPrepared = round.all(vote -> vote.is(TransactionStep.PREPARED));
@@ -160,7 +168,7 @@ final class Recovery {
         });
     }
 
-    /// Ends the blocked transactions of a coordinator by their votes, for an operator.
+    /// Ends the blocked transactions of a coordinator according to their votes, at an operator's request.
     void resolve(NodeId coordinator, Consumer<Map<TransactionId, Resolution>> then) {
         List<TransactionHeader> headers = blocked.values().stream()
                 .map(one -> one.shown().header())

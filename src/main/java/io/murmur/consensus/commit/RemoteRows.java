@@ -28,19 +28,21 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The rows of several groups that a coordinator has locked and fetched for one attempt. Mutable.
+/// The rows that a coordinator has locked and fetched from several groups for one attempt. The commands of the
+/// transaction run on these rows. Mutable.
 ///
-/// Each group has its own pages, so those have [names][HiddenKeys#foreign] that include the group. Other hidden rows,
-/// such as scripts, are those of the home group.
+/// Each group numbers its pages independently, so the [names][HiddenKeys#foreign] of pages include the group. Other
+/// hidden rows, such as scripts, come from the home group.
 final class RemoteRows implements StoredKeys {
 
-    /// After so many single pages of a collection, all its pages are requested.
+    /// The number of single-page fetches from one collection at which all its pages are requested.
     private static final int PAGES_BEFORE_ALL = 32;
-    /// Each fetch makes the commands run again.
+    /// The maximum number of fetches in one attempt. Each fetch makes the commands run again.
     private static final int FETCHES_MAX = 512;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    /// A row has to be fetched first. The commands have changed nothing, and run again when it is there.
+    /// Signals that a row must be fetched first. The commands have changed nothing, and run again when the row has
+    /// arrived.
     static final class Missing extends RuntimeException {
 
         private static final long serialVersionUID = 1;
@@ -48,7 +50,7 @@ final class RemoteRows implements StoredKeys {
         private final transient Key key;
 
         private Missing(Key key) {
-            super("a row is at its leader", null, false, false);
+            super("a row must be fetched from its leader", null, false, false);
             this.key = key;
         }
 
@@ -57,7 +59,9 @@ final class RemoteRows implements StoredKeys {
         }
     }
 
-    /// @param owner the last collection for which the row was wanted
+    /// The group of a hidden row, and the row's name in that group.
+    ///
+    /// @param owner the key of the collection that last requested the row
     private record Place(GroupId group, Key row, Key owner) {}
 
     private final CrossGroup request;
@@ -80,18 +84,18 @@ final class RemoteRows implements StoredKeys {
         this.runMillisMax = runMillisMax;
     }
 
-    /// The latest time of the groups.
+    /// Returns the latest time that any group has reported, which is the time of the transaction.
     long wallMillis() {
         return wallMillis;
     }
 
-    /// Whether a locked key, or one of its fields, has expired at [#wallMillis].
+    /// Returns whether a locked key, or one of its fields, has expired at [#wallMillis].
     boolean isDue(Key key) {
         Item item = rows.get(key);
         return item != null && item.dueAt() <= wallMillis;
     }
 
-    /// Starts the time that one run of the commands may take.
+    /// Starts the time limit for one run of the commands.
     void beginRun() {
         runNanos = nanos.getAsLong();
     }
@@ -129,7 +133,7 @@ final class RemoteRows implements StoredKeys {
         return rows.get(key);
     }
 
-    /// Adds the reply of a group.
+    /// Adds the rows that a group has sent.
     void add(GroupId group, LockedRows locked) {
         wallMillis = Math.max(wallMillis, locked.wallMillis());
         locked.rows().forEach((key, item) -> {
@@ -147,9 +151,9 @@ final class RemoteRows implements StoredKeys {
         return place != null ? place.group() : request.places().getOrDefault(key, home);
     }
 
-    /// The step that fetches a missing row from [#groupOf] its key.
+    /// Returns the step that fetches a missing row. It must be sent to the group that [#groupOf] returns for the key.
     ///
-    /// @throws Aborted if the transaction may not read it
+    /// @throws Aborted if the transaction is not allowed to read the row
     TransactionStep.Fetch fetchOf(TransactionId id, Key key) {
         Place place = places.get(key);
         if (place == null ? !HiddenKeys.isScript(key) : !HiddenKeys.isPage(place.row())) {
@@ -180,7 +184,7 @@ final class RemoteRows implements StoredKeys {
 
     /// Divides the changes of a run among the groups.
     ///
-    /// @throws Aborted if a group cannot take its part
+    /// @throws Aborted if the changes of a group are too large or not supported
     Function<GroupId, StagedChanges> divide(Workspace keys) {
         SortedMap<GroupId, Map<Key, @Nullable Item>> changes = new TreeMap<>();
         keys.changes().forEach((key, item) -> {

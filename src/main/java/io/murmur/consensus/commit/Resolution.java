@@ -1,12 +1,13 @@
 package io.murmur.consensus.commit;
 
-/// What has become of a transaction that a node has tried to end.
+/// The outcome of a node's attempt to end a transaction.
 public enum Resolution {
     COMMITTED,
-    /// This node's step has aborted it in its home group.
+    /// This node's step has aborted the transaction in its home group.
     ABORTED,
-    /// The home group has nothing of it. It has aborted, or all groups have committed it and the decision is forgotten.
+    /// The home group has no record of the transaction. Either it was aborted, or all groups have committed it and
+    /// the decision has been dropped.
     ENDED,
-    /// A participant has not answered, or only the coordinator may decide.
+    /// A participant has not replied, or only the coordinator may decide.
     UNDECIDED
 }

@@ -20,20 +20,23 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Sends steps to participants, and collects their replies. Not thread-safe.
+/// Sends the steps of transactions to their participants, and collects the replies. A *round* is one step to each of
+/// several groups. Not thread-safe.
 final class Rounds {
 
-    /// Numbers of requests and connections begin here, far from those of clients.
+    /// The start of the request and connection numbers. They are negative, so they never collide with those of
+    /// clients.
     private static final long FIRST_NUMBER = Long.MIN_VALUE / 2;
 
-    /// Replaces a reply for which the coordinator has no room. The participant may have prepared.
+    /// Replaces a reply that would exceed the coordinator's size limit. The participant may have prepared the
+    /// transaction.
     static final Reply DROPPED =
             new Reply.Failure("TOOLARGE", "the values of these keys are too large for one reply; nothing was done");
 
-    /// How a request has ended.
+    /// The outcome of one request to a participant.
     ///
-    /// @param reply null if there was none in time
-    /// @param mayHaveRun without a reply, whether the request may still take effect
+    /// @param reply the reply, or null if none arrived in time
+    /// @param mayHaveRun if there is no reply, whether the request may still take effect
     record Vote(
             @Nullable Reply reply,
             boolean mayHaveRun,
@@ -48,12 +51,12 @@ final class Rounds {
         }
     }
 
-    /// The replies of one round, by group.
+    /// The outcomes of one round, by group.
     ///
-    /// @param last the one that ended the round
+    /// @param last the outcome that completed the round, or null if the round had no groups
     record Round(SortedMap<GroupId, Vote> votes, @Nullable Vote last) {
 
-        /// The reply of a group that has given one.
+        /// Returns the reply of a group, which must have replied.
         Reply replyOf(GroupId group) {
             return Objects.requireNonNull(
                     Objects.requireNonNull(votes.get(group)).reply());
@@ -78,14 +81,15 @@ final class Rounds {
         this.host = host;
     }
 
-    /// Whether a request was sent by this class.
+    /// Returns whether the request with this id was sent by this class.
     static boolean isOwn(long id) {
         return id < 0;
     }
 
-    /// Sends an operation to each of some groups, and continues when all have ended.
+    /// Sends an operation to each of the given groups, and calls `then` when all requests have ended.
     ///
-    /// @param hasRoomFor is asked once for the bytes of each reply
+    /// @param hasRoomFor is called once with the size of each reply. If it returns false, the reply is replaced by
+    ///     [#DROPPED]
     void send(
             Collection<GroupId> groups,
             Function<GroupId, GroupOperation> operations,
@@ -112,7 +116,7 @@ final class Rounds {
         }
     }
 
-    /// Sends a blocking command, which waits for as long as `isAwaited` holds.
+    /// Sends a blocking command, which waits for as long as `isAwaited` returns true.
     void await(
             GroupId group,
             Request command,
@@ -123,7 +127,7 @@ final class Rounds {
         send(group, new GroupOperation.Command(command), client, true, timeoutMillis, new Open(then, isAwaited));
     }
 
-    /// Each request has a connection of its own, so that none waits behind another one.
+    /// Sends one request. Each request has its own connection number, so that it never waits behind another request.
     private void send(
             GroupId group, GroupOperation operation, Client client, boolean blocks, int timeoutMillis, Open waiting) {
         long number = ++lastNumber;

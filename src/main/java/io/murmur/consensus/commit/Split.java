@@ -17,21 +17,26 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The commands of a transaction, divided among its groups so that each leader executes its own. That is possible if no
-/// command needs the keys of two groups together.
+/// The commands of a transaction, divided among its groups so that each leader executes its own part. This is
+/// possible if no command needs the keys of two groups at once. `MSET`, `MGET`, `DEL` and similar commands are
+/// divided by key.
 final class Split {
 
-    /// How the replies of the groups make up that of a command.
+    /// The way in which the replies of the groups are combined into the reply of one command.
     private enum Merge {
-        /// All are the same, or there is only one.
+        /// All replies are the same, or there is only one.
         FIRST,
+        /// The replies are numbers, which are added.
         SUM,
-        /// Each has one element for each of its keys.
+        /// Each reply has one element for each key of its group. The elements are put in the order of the command's
+        /// keys.
         ELEMENTS
     }
 
+    /// Describes how to build the reply of one command.
+    ///
     /// @param groups the group of each key of the command
-    /// @param places where each group has the reply to its part
+    /// @param places for each group, the index of this command among the commands of that group
     private record Merged(Merge merge, List<GroupId> groups, SortedMap<GroupId, Integer> places) {}
 
     private static final List<String> SUMMED = List.of("DEL", "UNLINK", "EXISTS", "TOUCH");
@@ -44,7 +49,7 @@ final class Split {
         this.whole = whole;
     }
 
-    /// Null if the commands have to run in one place.
+    /// Divides the commands of a transaction, or returns null if they must all run on one node.
     static @Nullable Split of(CrossGroup whole, GroupId home) {
         Split split = new Split(whole);
         for (CrossGroup.Keyed one : whole.keyed()) {
@@ -91,14 +96,14 @@ final class Split {
         return part.size() - 1;
     }
 
-    /// The commands of a group, which may be none, and its watched keys.
+    /// Returns the commands of a group, which may be none, and its watched keys.
     GroupOperation.Transaction partOf(GroupId group) {
         return new GroupOperation.Transaction(parts.getOrDefault(group, List.of()), whole.watchedIn(group));
     }
 
-    /// The reply for the client.
+    /// Builds the reply for the client.
     ///
-    /// @param results lists the results of the commands of each group
+    /// @param results returns the list of results of a group's commands
     Reply merge(Function<GroupId, Reply> results) {
         List<Reply> replies = new ArrayList<>();
         for (Merged command : merges) {

@@ -11,10 +11,11 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/// What all transactions of a coordinator share.
+/// The dependencies that all transactions of a [Coordinator] share.
 ///
-/// @param headers names the next attempt of a transaction
-/// @param changeBytesMax how much the commands of a transaction may change when they run at the coordinator
+/// @param headers creates the header, with a new id, for the next attempt of a transaction
+/// @param changeBytesMax the maximum number of bytes that a transaction may change if its commands run at the
+///     coordinator
 record Supplies(
         NodeId self,
         CoordinatorHost host,

@@ -15,22 +15,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Ends transactions: first in the home group, whose answer is final, and then in the other groups. Any node may do
-/// that at any time. Nothing is retried here, because leaders report what stays open. Not thread-safe.
+/// Commits or aborts prepared transactions. It first asks the home group, whose reply is final, and then notifies the
+/// other groups. Any node may do this at any time. Not thread-safe.
+///
+/// This class retries nothing, because the leaders report every transaction that stays open.
 final class Termination {
 
     private static final int TIMEOUT_MILLIS = 3_000;
-    /// Decisions that may be forgotten wait so long for another step to their group, which takes them along.
+    /// How long a decision that the home group may drop waits to be sent along with another step to that group. After
+    /// this time it is sent in a step of its own.
     private static final int FORGET_MILLIS = 1_000;
     private static final Client NOBODY = Client.in(0);
 
-    /// Is told how a transaction ends.
+    /// Receives the outcome of a transaction.
     interface Listener {
 
-        /// The home group has answered, or has not in time.
+        /// Reports that the home group has replied, or that the request to it has timed out.
         void decided(Resolution resolution, Rounds.Round round);
 
-        /// Follows [#decided].
+        /// Reports that no further steps follow. It is called after [#decided].
         ///
         /// @param isComplete whether all participants have confirmed the outcome
         void finished(boolean isComplete, Rounds.Round round);
@@ -41,7 +44,7 @@ final class Termination {
     private final CoordinatorHost host;
     private final Rounds rounds;
     private final Safeguards safeguards;
-    /// The oldest first.
+    /// For each home group, the decisions that it may drop. The oldest entry comes first.
     private final LinkedHashMap<GroupId, Forgettable> forgettable = new LinkedHashMap<>();
 
     Termination(CoordinatorHost host, Rounds rounds, Safeguards safeguards) {
@@ -50,13 +53,13 @@ final class Termination {
         this.safeguards = safeguards;
     }
 
-    /// Proposes an outcome to the home group, and brings what that answers to the others.
+    /// Proposes an outcome to the home group, and then sends that group's decision to the other groups.
     void decide(TransactionHeader header, boolean commits, Listener listener) {
         Forgettable old = forgettable.remove(header.home());
         var step = new TransactionStep.Decide(header.id(), commits, old == null ? List.of() : old.ids());
         send(List.of(header.home()), step, round -> {
             Resolution resolution = resolutionOf(round);
-            // The other groups get their step before any that the listener causes.
+            // Send the decision to the other groups first, so that it precedes any step that the listener sends.
             if (resolution != Resolution.UNDECIDED) {
                 finish(header, resolution == Resolution.COMMITTED, listener);
             }

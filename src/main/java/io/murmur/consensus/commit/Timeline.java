@@ -7,7 +7,7 @@ import io.murmur.machine.trace.Stage;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Where the time of one transaction goes. Mutable.
+/// Records where the time of one transaction is spent, for latency tracing. Mutable.
 final class Timeline {
 
     private final NodeId self;
@@ -22,7 +22,8 @@ final class Timeline {
         this.lastNanos = host.runningNanos();
     }
 
-    /// A round has ended. What its last reply has spent waiting or running at the leader is shown as that.
+    /// Adds the time of a round that has ended. The time that the last request spent queued and running at its leader
+    /// is recorded separately.
     void add(Stage stage, Rounds.Round round) {
         Rounds.Vote last = round.last();
         Served served = last == null ? null : last.served();
@@ -38,7 +39,7 @@ final class Timeline {
         Span.add(spans, stage, served.leader(), passed - queued - ran);
     }
 
-    /// The time since the last call was spent on this node.
+    /// Adds the time since the last call as time spent on this node.
     void add(Stage stage) {
         Span.add(spans, stage, self, take());
     }

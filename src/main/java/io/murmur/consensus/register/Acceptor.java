@@ -8,17 +8,19 @@ import io.murmur.consensus.register.RegisterMessage.Refused;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 
-/// What one node keeps of a register on its disk. A node that may have lost it must not answer for this register.
+/// The state that one acceptor keeps on disk for a register. A node that may have lost this state must not reply to
+/// requests for the register.
 ///
-/// @param promised it accepts nothing of an earlier ballot
-/// @param accepted the last one
+/// @param promised the acceptor accepts no ballot before this one
+/// @param accepted the last accepted proposal
 public record Acceptor(Ballot promised, Accept accepted) {
 
     public static final Acceptor NEW = new Acceptor(Ballot.NONE, Accept.NOTHING);
 
-    /// What follows from a request.
+    /// The result of handling a request.
     ///
-    /// @param answer is sent when `stored` is on the disk
+    /// @param stored the new state of the acceptor
+    /// @param answer the reply, which may be sent only when `stored` is on disk
     public record Step(Acceptor stored, RegisterMessage.Answer answer) {}
 
     public Step on(RegisterMessage.Request request, Safeguards safeguards) {

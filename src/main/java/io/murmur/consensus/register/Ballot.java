@@ -3,12 +3,13 @@ package io.murmur.consensus.register;
 import io.murmur.machine.NodeId;
 import java.util.Comparator;
 
-/// Names one attempt to write a register. No two attempts have the same.
+/// Identifies and orders the attempts to write a register. No two attempts have the same ballot.
 ///
-/// @param start of the process of the node, so that a proposer need not store its rounds
+/// @param start identifies the node's process. It keeps ballots unique, so that a proposer does not have to store its
+///     rounds
 public record Ballot(long round, NodeId node, long start) implements Comparable<Ballot> {
 
-    /// Before all attempts, whose rounds begin with 1.
+    /// A ballot before those of all attempts, whose rounds start at 1.
     public static final Ballot NONE = new Ballot(0, new NodeId(0), 0);
 
     private static final Comparator<Ballot> ORDER =

@@ -9,38 +9,40 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
 
-/// One attempt to write a register. Immutable.
+/// The state of one attempt to write a register with single-decree Paxos. Immutable.
 ///
-/// - Preparing -> Accepting: a majority has promised. It proposes the latest value that one of them has accepted,
-///   since that may be chosen already; if there is none, its own.
-/// - Accepting -> Chosen: a majority has accepted.
-/// - Preparing or Accepting -> Outdone: an acceptor has promised a later ballot.
+/// - [Preparing] becomes [Accepting] when a majority has promised. The proposer then proposes the latest value that
+///   any of those acceptors has accepted, because that value may already be chosen. If there is none, it proposes its
+///   own value.
+/// - [Accepting] becomes [Chosen] when a majority has accepted.
+/// - Either phase becomes [Outdone] when an acceptor has promised a later ballot.
 public sealed interface Proposer {
 
-    /// The first phase. All acceptors are sent `request`.
+    /// The first phase, in which `request` is sent to all acceptors.
     ///
-    /// @param wanted what it proposes if it is free to
-    /// @param latest of what those have accepted who have answered
-    /// @param answered the places of these acceptors, as bits
+    /// @param wanted the value to propose if no acceptor reports an accepted value
+    /// @param latest the latest proposal that the acceptors have reported so far
+    /// @param answered the acceptors that have promised, as a bit set of their indexes
     record Preparing(Prepare request, Value wanted, Accept latest, int answered) implements Proposer {}
 
-    /// The second phase. All acceptors are sent `request`.
+    /// The second phase, in which `request` is sent to all acceptors.
     record Accepting(Accept request, int answered) implements Proposer {}
 
-    /// The register holds this value for good. It may be that of another proposer.
+    /// The register holds this value permanently. It may be the value of another proposer.
     record Chosen(Value value) implements Proposer {}
 
-    /// The next attempt needs a later round than this one. What was proposed may still be chosen.
+    /// The attempt was preempted, and the next attempt needs a later round than `round`. The proposed value may still
+    /// be chosen.
     record Outdone(long round) implements Proposer {}
 
     static Proposer begin(Ballot ballot, Value wanted) {
         return new Preparing(new Prepare(ballot), wanted, Accept.NOTHING, 0);
     }
 
-    /// What follows from an answer.
+    /// Returns the state after a reply from an acceptor.
     ///
-    /// @param place of its sender among the acceptors
-    /// @param majority how many of the acceptors have to answer; there are at most 32
+    /// @param place the index of the sender among the acceptors. There are at most 32 acceptors
+    /// @param majority the number of acceptors that must agree
     default Proposer on(int place, RegisterMessage.Answer answer, int majority, Safeguards safeguards) {
         if (this instanceof Preparing phase && answer.ballot().equals(phase.request.ballot())) {
             if (answer instanceof Promised(var ballot, var accepted)) {

@@ -2,36 +2,36 @@ package io.murmur.consensus.register;
 
 import io.murmur.machine.Value;
 
-/// What proposers and acceptors send each other. Any message may be lost, come late, twice, or in another order.
+/// The messages between proposers and acceptors. Any message may be lost, delayed, duplicated or reordered.
 public sealed interface RegisterMessage {
 
-    /// Of the attempt that it is about.
+    /// Returns the ballot of the attempt that this message belongs to.
     Ballot ballot();
 
-    /// What a proposer asks.
+    /// A message from a proposer to an acceptor.
     sealed interface Request extends RegisterMessage {}
 
-    /// What an acceptor answers.
+    /// An acceptor's reply to a [Request].
     sealed interface Answer extends RegisterMessage {}
 
-    /// Asks for the promise to accept nothing of an earlier ballot.
+    /// Asks the acceptor to promise that it will accept no earlier ballot.
     record Prepare(Ballot ballot) implements Request {}
 
-    /// Asks to accept a value.
+    /// Asks the acceptor to accept a value.
     record Accept(Ballot ballot, Value value) implements Request {
 
-        /// What an acceptor has accepted in the beginning.
+        /// The initial value of an acceptor that has accepted nothing.
         public static final Accept NOTHING = new Accept(Ballot.NONE, Value.EMPTY);
     }
 
-    /// Answers [Prepare].
+    /// The reply to a successful [Prepare].
     ///
-    /// @param accepted the last one
+    /// @param accepted the last proposal that the acceptor has accepted
     record Promised(Ballot ballot, Accept accepted) implements Answer {}
 
-    /// Answers [Accept].
+    /// The reply to a successful [Accept].
     record Accepted(Ballot ballot) implements Answer {}
 
-    /// The acceptor has promised a later ballot.
+    /// The reply to any request if the acceptor has promised a later ballot.
     record Refused(Ballot ballot, Ballot promised) implements Answer {}
 }

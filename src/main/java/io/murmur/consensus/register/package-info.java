@@ -1,10 +1,10 @@
-/// A register that is written once, by a majority of its acceptors and without a leader (Lamport, Paxos Made Simple,
-/// 2001). It decides each epoch of the partition map.
+/// A write-once register that a majority of its acceptors decides without a leader. This is single-decree Paxos
+/// (Lamport, Paxos Made Simple, 2001). One such register decides each epoch of the cluster.
 ///
-/// Entry classes: [Proposer] and [Acceptor], both immutable. Whoever runs them sends requests again until they are
-/// answered, and stores an acceptor before he sends its answer.
+/// The entry classes are [Proposer] and [Acceptor], which are both immutable. The code that uses them must resend
+/// requests until they have a reply, and must persist an acceptor's state before it sends that acceptor's reply.
 ///
-/// Invariant: all proposers that learn a value learn the same, and one of them has proposed it.
+/// Invariant: all proposers that learn a value learn the same value, and some proposer has proposed it.
 @NullMarked
 package io.murmur.consensus.register;
 

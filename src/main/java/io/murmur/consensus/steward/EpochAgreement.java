@@ -22,22 +22,25 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The part of one member in deciding epochs: it proposes, accepts if it is a steward, and learns. Not thread-safe.
+/// One member's part in deciding epochs with Paxos. Every member is a proposer and a learner, and a steward is also
+/// an acceptor. Not thread-safe.
 ///
-/// A steward whose disk was lost or put back may have forgotten a promise, and is silent. It speaks again when the
-/// others have chosen a proposal of its own: it cannot have promised anything for a later epoch. Among one or two
-/// stewards a majority is all of them, so one that remembers is enough.
+/// A steward whose disk was lost or rolled back may have forgotten a promise, so it stays *silent*: it does not act
+/// as an acceptor. It resumes when the other stewards have chosen one of its own proposals, because it cannot have
+/// promised anything for a later epoch. With one or two stewards this rule is not needed. Every majority then
+/// includes all stewards, so one steward that remembers is enough.
 ///
-/// After a recovery the stewards that are left decide the next epoch together with other nodes that are left, and all
-/// of them have to answer. Whatever a majority of the old stewards has chosen, one of these knows, or nobody does.
+/// After a recovery, the surviving stewards decide the next epoch together with other surviving nodes, and all of
+/// these acceptors must reply. If a majority of the old stewards has chosen a value, either one of these acceptors
+/// knows it or no surviving node does.
 public final class EpochAgreement {
 
     private static final long RESEND_MILLIS = 200;
     private static final int BACK_OFF_MILLIS_MAX = 80;
-    /// How long a steward that has accepted an epoch waits to be told what was decided.
+    /// How long a steward that has accepted an epoch waits for the decision before it makes a proposal itself.
     private static final long DECISION_MILLIS = 2_000;
 
-    /// A proposal on its way.
+    /// A proposal in progress.
     private static final class Attempt {
         private final Value wanted;
         private final List<NodeId> acceptors;
@@ -58,13 +61,17 @@ public final class EpochAgreement {
     private FormedCluster formed;
     private Promise promise;
     private @Nullable Attempt attempt;
+    /// The random number in this node's last proposal, by which the node recognizes that proposal when it is chosen.
     private long mark;
     private long round;
-    /// When a tick has first found an accepted epoch undecided; null if there is none.
+    /// The time of the first tick that found an accepted but undecided epoch, or null if there is no such epoch.
     private @Nullable Now acceptedSince;
     private boolean isDecisionOverdue;
 
-    /// @param formed the last epoch on its disk, as is `promise`
+    /// Creates the state machine from the state on disk.
+    ///
+    /// @param formed the last stored epoch
+    /// @param promise the last stored promise
     public EpochAgreement(
             Introduction self, FormedCluster formed, Promise promise, RandomGenerator random, Safeguards safeguards) {
         this.self = self;
@@ -74,7 +81,7 @@ public final class EpochAgreement {
         this.safeguards = safeguards;
     }
 
-    /// The last epoch that this node knows.
+    /// Returns the latest epoch that this node knows.
     public FormedCluster formed() {
         return formed;
     }
@@ -83,11 +90,13 @@ public final class EpochAgreement {
         return attempt != null;
     }
 
-    /// Whether an epoch should be decided even if nothing changes: so that this node may speak again, or the
-    /// stewards are among the nodes that a recovery has left. Once epochs change, any member may become a steward.
+    /// Returns whether this node should propose an epoch even if nothing has changed. There are three reasons:
     ///
-    /// Also if this steward has accepted an epoch and heard no more of it: the only node that knows it to be chosen
-    /// may be gone for good, since it has left with that epoch. A proposal finds what was chosen.
+    /// - After a recovery, the stewards must be replaced by surviving nodes.
+    /// - This node may have forgotten a promise, and needs an epoch of its own before it can act as an acceptor
+    ///   again. After the first epoch this applies to every member, because any member may become a steward.
+    /// - This steward has accepted an epoch, but has not learned the decision. The only node that knows the decision
+    ///   may have left the cluster in that epoch. A new proposal finds the chosen value.
     public boolean needsEpoch(Recovery recovery) {
         if (isRecovering(recovery)) {
             return acceptorsAfter(recovery).contains(self.node());
@@ -108,8 +117,9 @@ public final class EpochAgreement {
                 && safeguards.has(Safeguard.BLANK_STEWARD_IS_SILENT);
     }
 
-    /// A silent steward answers for a recovery only once it has heard of it. If the epoch were decided before that, it
-    /// would not recognise that epoch as the one that lets it speak again.
+    /// Returns whether this node may reply as an acceptor. A silent steward replies to the proposal of a recovery
+    /// only after it has learned of that recovery. If the epoch were decided earlier, the steward would not recognize
+    /// it as the epoch that ends its silence.
     private boolean mayAnswer(boolean isForRecovery, Recovery known) {
         return !isSilent() || (isForRecovery && isRecovering(known));
     }
@@ -127,7 +137,7 @@ public final class EpochAgreement {
                 .toList();
     }
 
-    /// Proposes the next epoch, until one is decided or [#withdraw] is called.
+    /// Proposes the next epoch, and keeps retrying until an epoch is decided or [#withdraw] is called.
     public void propose(FormedCluster next, EpochStep step) {
         Invariant.check(next.epoch() == formed.epoch() + 1, "only the next epoch is proposed");
         Recovery recovery = step.recovery();
@@ -145,12 +155,12 @@ public final class EpochAgreement {
         ask(begun, step);
     }
 
-    /// Stops asking. What was proposed may still be chosen.
+    /// Stops retrying the current proposal. The proposed epoch may still be chosen.
     public void withdraw() {
         attempt = null;
     }
 
-    /// Asks again what was not answered.
+    /// Resends the current request when that is due, and checks whether a decision is overdue.
     public void tick(EpochStep step) {
         if (promise.epoch() > formed.epoch() && !promise.acceptor().accepted().equals(RegisterMessage.Accept.NOTHING)) {
             acceptedSince = acceptedSince == null ? step.now() : acceptedSince;
@@ -183,7 +193,7 @@ public final class EpochAgreement {
         }
     }
 
-    /// A proposer asks.
+    /// Handles a proposer's request, as an acceptor.
     public void answer(NodeId from, EpochMessage.Ask ask, EpochStep step) {
         if (ask.epoch() <= formed.epoch()) {
             send(from, new EpochMessage.Decided(formed), step);
@@ -202,7 +212,7 @@ public final class EpochAgreement {
         }
     }
 
-    /// An acceptor answers.
+    /// Handles an acceptor's reply, as a proposer.
     public void hear(NodeId from, EpochMessage.Said said, EpochStep step) {
         Attempt asking = attempt;
         if (asking == null || said.epoch() != formed.epoch() + 1 || !asking.acceptors.contains(from)) {
@@ -224,7 +234,7 @@ public final class EpochAgreement {
         }
     }
 
-    /// Those who have just ceased to be members are told, too.
+    /// Sends a chosen epoch to all members, including the members that this epoch removes.
     private void announce(FormedCluster chosen, EpochStep step) {
         Map<NodeId, FormedCluster.Member> told = new TreeMap<>();
         Stream.concat(formed.members().stream(), chosen.members().stream())
@@ -234,14 +244,15 @@ public final class EpochAgreement {
         learn(chosen, step);
     }
 
-    /// Somebody tells an epoch that is decided.
+    /// Adopts an epoch that has been decided, unless this node already knows it or a later one.
     public void learn(FormedCluster decided, EpochStep step) {
         if (!decided.cluster().equals(formed.cluster()) || decided.epoch() <= formed.epoch()) {
             return;
         }
         Recovery recovery = step.recovery();
         boolean isOwn = decided.stewards().mark() == mark;
-        // A data directory that took its seat after the epoch of a recovery has promised nothing until it is a steward.
+        // A data directory that replaced a lost node after the epoch of a recovery has promised nothing until it is a
+        // steward.
         boolean isRecovered =
                 (isRecovering(recovery) || !formed.stewards().nodes().contains(self.node()))
                         && decided.stewards().recovery() == recovery.number()

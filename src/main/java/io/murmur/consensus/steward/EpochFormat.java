@@ -11,7 +11,8 @@ import io.murmur.consensus.register.RegisterMessage;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 
-/// Messages about epochs, and promises, as bytes (`src/docs/formats.md`, "Epochs").
+/// Encodes and decodes messages about epochs, and the stored promise of a steward. See "Epochs" in
+/// `src/docs/formats.md`.
 public final class EpochFormat {
 
     private static final int PROMISE_FORMAT = 1;
@@ -49,9 +50,9 @@ public final class EpochFormat {
         return out.toByteArray();
     }
 
-    /// Reads a message.
+    /// Decodes a message.
     ///
-    /// @throws MalformedBytes when the bytes are none
+    /// @throws MalformedBytes if the bytes are not a valid message
     public static EpochMessage decode(byte[] bytes) {
         BytesReader in = new BytesReader(bytes);
         int kind = in.u8();
@@ -63,7 +64,7 @@ public final class EpochFormat {
             case JOIN -> new EpochMessage.Join(readLine(in), readLine(in), readLine(in), in.count(1) == 1);
             case REJECTED -> new EpochMessage.Rejected(readLine(in));
             case NAMES_ONLY_ITSELF -> new EpochMessage.NamesOnlyItself();
-            default -> throw new MalformedBytes("no message about epochs has the number " + kind);
+            default -> throw new MalformedBytes("a message about epochs has the unknown type " + kind);
         };
         in.expectEnd();
         return message;
@@ -76,9 +77,9 @@ public final class EpochFormat {
         return out.toByteArray();
     }
 
-    /// Reads a promise.
+    /// Decodes a promise.
     ///
-    /// @throws MalformedBytes when the bytes are none
+    /// @throws MalformedBytes if the bytes are not a valid promise
     public static Promise decodePromise(byte[] bytes) {
         BytesReader in = new BytesReader(bytes);
         int format = in.u8();
@@ -117,7 +118,7 @@ public final class EpochFormat {
             default -> null;
         };
         if (message == null || !expected.isInstance(message)) {
-            throw new MalformedBytes("no " + expected.getSimpleName() + " of a register has the number " + kind);
+            throw new MalformedBytes("expected a Paxos " + expected.getSimpleName() + ", but found the type " + kind);
         }
         return expected.cast(message);
     }
@@ -139,7 +140,8 @@ public final class EpochFormat {
         return out;
     }
 
-    /// These texts are shown in the log, where a line must not end in them.
+    /// Reads a text and rejects control characters. The text is written to the log, where a line break could forge a
+    /// line.
     private static String readLine(BytesReader in) {
         String text = Texts.read(in);
         if (text.length() > LINE_MAX || text.chars().anyMatch(Character::isISOControl)) {

@@ -4,34 +4,37 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.consensus.register.RegisterMessage;
 import io.murmur.machine.Message;
 
-/// What nodes say about epochs. It is sent to addresses, since the two need not know of each other's membership.
+/// The messages about epochs. They are sent to addresses, because the sender and the receiver may not yet know each
+/// other as members.
 public sealed interface EpochMessage extends Message {
 
-    /// Asks an acceptor of the register that decides `epoch`.
+    /// A request to an acceptor of the register that decides `epoch`.
     ///
-    /// @param isRecovery whether all acceptors have to answer, since stewards were lost
+    /// @param isRecovery whether all acceptors must reply, because stewards were lost
     record Ask(long epoch, boolean isRecovery, RegisterMessage.Request request) implements EpochMessage {}
 
-    /// Answers [Ask].
+    /// The reply to [Ask].
     record Said(long epoch, RegisterMessage.Answer answer) implements EpochMessage {}
 
-    /// An epoch that is decided.
+    /// Announces an epoch that has been decided.
     record Decided(FormedCluster formed) implements EpochMessage {}
 
-    /// The last epoch of the sender. It goes with each heartbeat; who knows a later one sends that.
+    /// Reports the sender's latest epoch. It is sent with each heartbeat, and a receiver that knows a later epoch
+    /// replies with it.
     ///
-    /// @param address of the sender
-    /// @param bytes about how much data it stores
+    /// @param address the address of the sender
+    /// @param bytes the approximate size of the data that the sender stores
     record Known(long epoch, String address, long bytes) implements EpochMessage {}
 
-    /// A node asks to become a member. It is answered with [Decided] or [Rejected].
+    /// A node's request to become a member. The reply is [Decided] or [Rejected].
     ///
-    /// @param atOnce whether it wants its replicas without a plan of an operator
+    /// @param atOnce whether the node wants its replicas immediately, without a plan from an operator
     record Join(String name, String address, String token, boolean atOnce) implements EpochMessage {}
 
-    /// Why a node is not admitted.
+    /// Tells a node why it was not admitted.
     record Rejected(String reason) implements EpochMessage {}
 
-    /// The configuration of the sender names no other member, so that `murmur plan` warns of it on all nodes.
+    /// Reports that the sender's configuration names no other member, so that `murmur plan` can warn about it on
+    /// every node.
     record NamesOnlyItself() implements EpochMessage {}
 }

@@ -4,22 +4,22 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
 import io.murmur.machine.Now;
 
-/// What an [EpochAgreement] sees and does in one step.
+/// The interface through which an [EpochAgreement] reaches the clock, the network and the disk during one step.
 public interface EpochStep {
 
     Now now();
 
-    /// The last recovery that this node knows.
+    /// Returns the latest recovery that this node knows.
     Recovery recovery();
 
-    /// Sends to a member, which may be this node.
+    /// Sends a message to a member, which may be this node.
     void send(FormedCluster.Member to, EpochMessage message);
 
-    /// Stores a promise; it is on the disk when this returns.
+    /// Stores a promise. The promise is on disk when this method returns.
     void store(Promise promise);
 
-    /// Stores an epoch, and then puts it in force.
+    /// Stores an epoch, and then applies it.
     ///
-    /// @param isOwn whether it is the one that this node has proposed last
+    /// @param isOwn whether this epoch is the one that this node has proposed last
     void adopt(FormedCluster formed, boolean isOwn);
 }

@@ -2,15 +2,17 @@ package io.murmur.consensus.steward;
 
 import io.murmur.consensus.register.Acceptor;
 
-/// What a steward keeps on its disk.
+/// The acceptor state that a steward keeps on disk.
 ///
-/// @param incarnation of the data directory that has forgotten no promise. Under any other one the node is silent
-/// @param epoch that the register of `acceptor` decides
+/// @param incarnation the incarnation of the data directory that is known to have forgotten no promise. If the node
+///     has another incarnation, it does not act as an acceptor
+/// @param epoch the epoch that the register of `acceptor` decides
 public record Promise(long incarnation, long epoch, Acceptor acceptor) {
 
-    /// Of a data directory that has never promised anything.
+    /// Returns the state of a data directory without a stored promise.
     ///
-    /// @param incarnation its own one; 0 if it has lost data, and may have
+    /// @param incarnation the directory's own incarnation, or 0 if it has lost data and may therefore have forgotten
+    ///     a promise
     public static Promise none(long incarnation) {
         return new Promise(incarnation, 0, Acceptor.NEW);
     }

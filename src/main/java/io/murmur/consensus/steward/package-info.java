@@ -1,9 +1,11 @@
-/// Decides the epochs of a cluster, and spreads them (`src/docs/design-membership.md`).
+/// Decides the epochs of a cluster, and distributes them to the members. See `src/docs/design-membership.md`.
 ///
-/// Each epoch is a register ([io.murmur.consensus.register]) whose acceptors are the stewards that the epoch before
-/// names. Any member may propose. Entry class: [EpochAgreement].
+/// Each epoch is decided by one Paxos register ([io.murmur.consensus.register]). Its acceptors are the *stewards*
+/// that the previous epoch names. Any member may propose an epoch. The entry class is [EpochAgreement].
 ///
-/// Invariants: all nodes that know an epoch know the same; a node has an epoch on its disk before it acts on it.
+/// Invariants:
+/// - All nodes that know an epoch agree on its content.
+/// - A node stores an epoch on disk before it acts on it.
 @NullMarked
 package io.murmur.consensus.steward;
 
