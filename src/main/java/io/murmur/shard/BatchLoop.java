@@ -1,6 +1,7 @@
 package io.murmur.shard;
 
 import io.murmur.consensus.group.GroupMessage;
+import io.murmur.machine.Invariant;
 
 /// Drives the shard's batches, which implement group commit. All messages that arrive before the thread becomes idle
 /// form one batch. For each batch, this class:
@@ -76,18 +77,21 @@ final class BatchLoop {
     }
 
     private void end() {
-        boolean hasReadAgain = state == State.READING_AGAIN;
+        State previous = state;
         state = State.RUNNING;
         batch.setBusy(false);
         if (!thread.isClosed()) {
-            thread.guard(() -> run(hasReadAgain));
+            thread.guard(() -> run(previous));
         }
         if (state == State.RUNNING) {
             state = State.IDLE;
         }
     }
 
-    private void run(boolean hasReadAgain) {
+    private void run(State previous) {
+        Invariant.check(
+                previous != State.IDLE && previous != State.RUNNING && previous != State.SYNCING,
+                "only one task may be queued for a batch");
         if (!peers.takesPart()) {
             runWithoutReplicas();
             return;
@@ -106,7 +110,7 @@ final class BatchLoop {
                 endAfterReading(State.OPEN);
             }
             finish();
-        } else if (hasReadAgain) {
+        } else if (previous == State.READING_AGAIN) {
             state = State.SYNCING;
             loop.execute(() -> thread.guard(this::sync));
         } else {
@@ -116,6 +120,7 @@ final class BatchLoop {
 
     private void sync() {
         if (!thread.isClosed()) {
+            Invariant.check(state == State.SYNCING, "no batch may run between a record and its sync");
             // Queue the next batch first, so that batches continue even if a replica fails on a corrupt row below.
             endAfterReading(State.OPEN);
             long began = thread.nanos();

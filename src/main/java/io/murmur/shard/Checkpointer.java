@@ -1,6 +1,7 @@
 package io.murmur.shard;
 
 import io.murmur.log.Log;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Safeguard;
 import io.murmur.storage.Room;
 import io.murmur.storage.rows.StoredRows;
@@ -132,6 +133,7 @@ final class Checkpointer {
         isRunning = true;
         long bytes = dirtyBytes;
         long last = log.last();
+        Invariant.check(files.progress().isSynced(last), "a checkpoint must not be ahead of the synced log");
         List<StoredRows.Changes> changes = new ArrayList<>();
         some.forEach(one -> changes.add(one.beginCheckpoint()));
         if (files.decisions().needsCheckpoint()) {
@@ -175,6 +177,7 @@ final class Checkpointer {
     /// @param isFlushing whether that flush, or an earlier one, is still running
     private void written(List<GroupHost> some, long bytes, long last, boolean flushes, boolean isFlushing) {
         isUnflushed = !flushes || isFlushing;
+        Invariant.check(bytes <= dirtyBytes, "a checkpoint cannot write more than has changed");
         dirtyBytes -= bytes;
         some.forEach(GroupHost::endCheckpoint);
         if (flushes) {

@@ -7,6 +7,7 @@ import io.murmur.consensus.group.GroupMessage;
 import io.murmur.consensus.group.GroupReplica;
 import io.murmur.consensus.group.GroupRequest;
 import io.murmur.consensus.group.Requester;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.storage.rows.StoredRows;
@@ -111,6 +112,7 @@ final class GroupTable {
     }
 
     private GroupHost start(GroupId group, StoredGroup stored) {
+        Invariant.check(!hosted.containsKey(group), "a node must have only one replica of a group");
         GroupHost host = new GroupHost(group, protocols.of(group), stored, shared);
         recovery.accept(host.group());
         hosted.put(group, host);

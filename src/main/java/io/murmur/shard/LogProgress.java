@@ -1,6 +1,7 @@
 package io.murmur.shard;
 
 import io.murmur.log.Log;
+import io.murmur.machine.Invariant;
 import io.murmur.storage.rows.StoredRows;
 
 /// Counts the records that this node has synced to its log. Other nodes remember the count, which lets them detect a
@@ -35,7 +36,13 @@ public final class LogProgress {
         noteSynced(log.last());
     }
 
+    /// Returns whether a record of the current log is on disk.
+    boolean isSynced(long record) {
+        return earlier + record <= synced;
+    }
+
     void noteSynced(long record) {
+        Invariant.check(earlier + record >= synced, "the number of synced records must never decrease");
         synced = earlier + record;
     }
 }

@@ -8,6 +8,7 @@ import io.murmur.consensus.group.RowOnDisk;
 import io.murmur.consensus.group.Rows;
 import io.murmur.consensus.group.WantedRows;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.storage.rows.StoredRows;
 import io.murmur.storage.rows.StoredRows.ExpiryMark;
@@ -76,6 +77,7 @@ final class RecentRows implements Rows {
 
     /// Returns the changes that the checkpoint must write. Later changes go to a new map.
     Map<Key, @Nullable Row> beginCheckpoint() {
+        Invariant.check(writing.all().isEmpty(), "a checkpoint must end before the next one begins");
         writing = changed;
         changed = new ChangedRows();
         return writing.all();

@@ -5,6 +5,7 @@ import io.murmur.consensus.commit.Decisions;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.log.Log;
 import io.murmur.log.LogSettings;
+import io.murmur.machine.Invariant;
 import io.murmur.storage.Room;
 import io.murmur.storage.rows.RowFiles;
 import io.murmur.storage.rows.StoredRows;
@@ -233,6 +234,7 @@ final class ShardFiles {
     /// being opened is ignored here, and [#use] counts its records.
     private void noteSynced(long number) {
         if (isInUse) {
+            Invariant.check(number == log.last(), "replicas are notified only when all their records are on disk");
             supplies.syncs().synced(batch.writing.size(), syncingBytes, thread.nanos() - syncingSinceNanos);
             progress.noteSynced(number);
             batch.writing.clear().forEach(one -> one.touch().synced());
@@ -307,6 +309,7 @@ final class ShardFiles {
     /// @param start the start number of this process
     /// @param then runs when the new files are in use
     void replace(long start, Runnable then) {
+        Invariant.check(!isInUse, "the replicas must stop before their files are replaced");
         ShardSettings with = settings;
         SortedMap<GroupId, Replicas> groups = peers.replicas();
         NodeDisk whose = new NodeDisk(supplies.disk().incarnation(), false, true, progress.synced());

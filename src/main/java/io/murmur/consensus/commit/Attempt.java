@@ -14,6 +14,7 @@ import io.murmur.engine.keyspace.Blocked;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Surroundings;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.trace.Stage;
@@ -48,6 +49,13 @@ final class Attempt {
     private static final Reply NO_ROOM = new Reply.Failure(
             "DISKFULL", "this node cannot store the decision of a two-phase commit; not executed. Use another node");
 
+    /// The outcome that this coordinator has chosen. The home group may still overrule it.
+    private enum Intent {
+        NONE,
+        COMMIT,
+        ABORT
+    }
+
     private final ClientTransaction request;
     private final Supplies supplies;
     private final CrossGroup operation;
@@ -56,6 +64,7 @@ final class Attempt {
     private final boolean isInOrder;
     private final boolean isTimed;
     private final RemoteRows rows;
+    private Intent intent = Intent.NONE;
 
     /// Whether every group has taken its locks.
     private boolean isLocked;
@@ -148,6 +157,7 @@ final class Attempt {
 
     /// Runs one round. Continues with `then` if all groups agree, and otherwise aborts the attempt.
     private void ask(List<GroupId> groups, Stage stage, Function<GroupId, GroupOperation> steps, Runnable then) {
+        Invariant.check(intent == Intent.NONE, "no round may follow the decision of an attempt");
         request.send(groups, stage, steps, round -> {
             votes.putAll(round.votes());
             if (round.all(Attempt::agrees)) {
@@ -286,7 +296,13 @@ final class Attempt {
         }
     }
 
+    private void choose(Intent next) {
+        Invariant.check(intent == Intent.NONE || intent == next, "the decision of an attempt must never change");
+        intent = next;
+    }
+
     private void release() {
+        choose(Intent.ABORT);
         // A group that has refused to prepare holds no locks, unless an earlier round has locked its keys.
         List<GroupId> holders = votes.entrySet().stream()
                 .filter(one -> split == null
@@ -301,11 +317,13 @@ final class Attempt {
 
     /// Commits the transaction after all groups have prepared it.
     private void decide(Reply reply) {
+        Invariant.check(votes.size() == header.groups().size(), "all participants must vote before a commit");
         if (!header.isTwoPhase()) {
             commitAtHome(reply);
         } else if (!supplies.host().mayLog()) {
             abortAtHome(() -> request.answer(CommitMeter.Event.FAILED, NO_ROOM));
         } else if (supplies.safeguards().has(Safeguard.DECISION_IS_SYNCED)) {
+            choose(Intent.COMMIT);
             supplies.decisions().get().commit(header, supplies.host(), () -> commitLogged(reply), request::giveUp);
         } else {
             commitLogged(reply);
@@ -329,6 +347,10 @@ final class Attempt {
 
     /// Continues a two-phase commit after the decision has reached this node's disk.
     private void commitLogged(Reply reply) {
+        Invariant.check(
+                supplies.decisions().get().isCommitted(header.id())
+                        || !supplies.safeguards().has(Safeguard.DECISION_IS_SYNCED),
+                "a two-phase commit must be logged before it is announced");
         request.timeline().add(Stage.DECIDE);
         endAtHome(true, (_, round) -> request.timeline().add(Stage.COMMIT, round), round -> answerLate(reply, round));
         if (!operation.awaitsCommit()) {
@@ -365,6 +387,7 @@ final class Attempt {
 
     private void endAtHome(
             boolean commits, BiConsumer<Resolution, Rounds.Round> decided, Consumer<Rounds.Round> finished) {
+        choose(commits ? Intent.COMMIT : Intent.ABORT);
         supplies.termination().decide(header, commits, new Termination.Listener() {
             @Override
             public void decided(Resolution resolution, Rounds.Round round) {

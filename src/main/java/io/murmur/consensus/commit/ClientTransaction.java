@@ -11,6 +11,7 @@ import io.murmur.engine.keyspace.Blocked;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.StoredKeys;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.trace.Stage;
@@ -106,6 +107,7 @@ final class ClientTransaction {
     }
 
     private void attempt(List<GroupId> groups, @Nullable Split split, boolean isInOrder) {
+        Invariant.check(!isAnswered, "no attempt may begin after the client has its reply");
         replyBytes = 0;
         new Attempt(this, groups, split, isInOrder).begin();
     }
@@ -257,6 +259,7 @@ final class ClientTransaction {
 
     /// Reports to the client that the outcome is unknown. No reply is sent afterwards.
     void giveUp() {
+        Invariant.check(!isAnswered, "a request must end only once");
         isAnswered = true;
         supplies.counts().count(CommitMeter.Event.FAILED);
         supplies.host().giveUp(call.id(), true);

@@ -5,6 +5,7 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.consensus.group.StepFormat;
 import io.murmur.consensus.group.TransactionHeader;
 import io.murmur.consensus.group.TransactionId;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.LookupTable;
 import io.murmur.machine.Now;
 import java.util.ArrayDeque;
@@ -94,6 +95,7 @@ public final class Decisions {
     /// @param then runs when the commit is on disk
     /// @param late runs if the sync takes too long. `then` may still run afterwards
     void commit(TransactionHeader header, CoordinatorHost host, Runnable then, Runnable late) {
+        Invariant.check(header.isTwoPhase(), "only two-phase commits are logged by their coordinator");
         deadlines.add(new Deadline(header.id(), host.now().nanosAfterMillis(SYNC_MILLIS_MAX), late));
         log(header, host, then);
     }
@@ -138,6 +140,7 @@ public final class Decisions {
 
     /// Records that the decisions up to the last call of [#appended] are on disk, and continues their transactions.
     public void synced() {
+        Invariant.check(appended <= unsynced.size(), "only logged decisions can be synced");
         for (; appended > 0; appended--) {
             Unsynced one = unsynced.remove();
             if (!deadlines.isEmpty() && deadlines.getFirst().id().equals(one.id())) {

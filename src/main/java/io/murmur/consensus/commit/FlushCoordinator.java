@@ -2,6 +2,7 @@ package io.murmur.consensus.commit;
 
 import io.murmur.consensus.group.FlushStep;
 import io.murmur.consensus.group.GroupId;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Replies;
@@ -102,6 +103,7 @@ public final class FlushCoordinator {
     }
 
     private void start(FlushStep.Kind next, Collection<GroupId> receivers, long argument) {
+        Invariant.check(open == 0, "all groups must finish a step of a flush before the next step begins");
         kind = next;
         hasFailed = false;
         hasMarked |= next == FlushStep.Kind.MARK && !receivers.isEmpty();

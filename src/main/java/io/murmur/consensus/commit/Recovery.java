@@ -4,6 +4,7 @@ import io.murmur.consensus.group.GroupMessage;
 import io.murmur.consensus.group.TransactionHeader;
 import io.murmur.consensus.group.TransactionId;
 import io.murmur.consensus.group.TransactionStep;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
@@ -104,6 +105,7 @@ final class Recovery {
     }
 
     private void recover(TransactionHeader header) {
+        Invariant.check(!busy.contains(header.id()), "a transaction in progress must not be recovered");
         TransactionId id = header.id();
         boolean isOwn = id.coordinator().equals(self);
         Consumer<Resolution> then = resolution -> ended(id, resolution != Resolution.UNDECIDED);

@@ -1,5 +1,6 @@
 package io.murmur.consensus.paxos;
 
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
 import java.util.LinkedHashMap;
@@ -99,7 +100,10 @@ final class Acceptor {
         }
         cover(ask.ballot());
         if (ask.ballot().isAfter(held.ballot())) {
-            promises.putLast(ask.key(), new Promise(ask.ballot(), held.exists(), age));
+            Promise previous = promises.putLast(ask.key(), new Promise(ask.ballot(), held.exists(), age));
+            Invariant.check(
+                    previous == null || isInOrder(previous.ballot(), ask.ballot()),
+                    "a promise must never decrease");
         }
         return new PaxosMessage.Promised(
                 ask.question(),
@@ -115,6 +119,7 @@ final class Acceptor {
             return new PaxosMessage.Refused(ask.question(), obstacle);
         }
         if (!ballot.equals(accepted)) {
+            Invariant.check(isInOrder(accepted, ballot), "the accepted ballot must never decrease");
             store(ask.key(), accepted, ask.proposal());
             // Report the writer only for the next version. Versions that this replica has missed may have had other
             // writers.
@@ -123,12 +128,20 @@ final class Acceptor {
         return new PaxosMessage.Accepted(ask.question());
     }
 
+    /// Returns whether `next` may follow `previous`. A test that lets acceptors break promises allows any order.
+    private boolean isInOrder(Ballot previous, Ballot next) {
+        return !previous.isAfter(next) || !site.safeguards.has(Safeguard.KEEP_PROMISE);
+    }
+
     /// Returns the promise that forbids a ballot, or null if the ballot is allowed.
     private @Nullable Ballot obstacle(Key key, Ballot ballot, Ballot accepted) {
         if (!site.safeguards.has(Safeguard.KEEP_PROMISE)) {
             return null;
         }
         Promise own = promises.get(key);
+        Invariant.check(
+                own == null || own.ballot().isAfter(accepted),
+                "a promise in memory must be later than the accepted ballot");
         Ballot promised = floor.max(own == null ? accepted : own.ballot());
         if (own == null && accepted.equals(Ballot.NONE) && !ballot.isAfter(absentFloor)) {
             return promised.max(absentFloor);
@@ -140,6 +153,7 @@ final class Acceptor {
     /// than the current one, and a majority must have accepted it.
     void copy(Key key, Proposal proposal) {
         Ballot before = held(key).ballot();
+        Invariant.check(!isVoter() || proposal.ballot().isAfter(before), "a voter must copy only later values");
         if (before.equals(Ballot.NONE)) {
             // The key gets a row, so the minimum for absent keys no longer covers it. That minimum may include a
             // promise for it.
@@ -155,6 +169,9 @@ final class Acceptor {
             promises.put(key, new Promise(promise.ballot(), true, age));
         }
         cover(proposal.ballot());
+        Invariant.check(
+                !proposal.ballot().isAfter(ledger.pledges().ceiling()),
+                "the ceiling must be logged before a ballot above it is accepted");
         registers.store(key, before, proposal);
     }
 

@@ -2,6 +2,7 @@ package io.murmur.consensus.paxos;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -142,6 +143,11 @@ public final class Ledger {
 
     /// Replaces the acceptor state, and returns a writer for the log entry.
     Consumer<BytesWriter> pledge(Pledges next) {
+        Invariant.check(!pledges.ceiling().isAfter(next.ceiling()), "the ceiling must never decrease");
+        Invariant.check(next.reservedEra() >= pledges.reservedEra(), "the reserved era must never decrease");
+        Invariant.check(
+                next.forgotten().token() >= pledges.forgotten().token(),
+                "the last fencing token must never decrease");
         long number = ++entries;
         pledges = next;
         return out -> write(next, out.varint(number).u8(PLEDGED));

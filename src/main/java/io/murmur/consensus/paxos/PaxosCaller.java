@@ -10,6 +10,7 @@ import io.murmur.consensus.group.GroupRequest;
 import io.murmur.consensus.group.Requester;
 import io.murmur.consensus.group.Served;
 import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.LookupTable;
 import io.murmur.machine.NodeId;
@@ -187,6 +188,9 @@ public final class PaxosCaller implements Requester {
     }
 
     private void send(Open one, CallerStep step) {
+        Invariant.check(
+                !one.isHeld,
+                "a command must wait for earlier commands of its connection on the same key");
         NodeId best = best(step);
         NodeId proposer = best != null ? best : voters.get(one.attempt % voters.size());
         one.proposer = proposer;

@@ -8,6 +8,7 @@ import io.murmur.consensus.group.RowOnDisk;
 import io.murmur.consensus.group.WantedRows;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.StoredKeys;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
@@ -141,6 +142,7 @@ public final class PaxosReplica {
     /// Sends an acceptor's reply as soon as all ledger entries written so far are on disk.
     private void sendWhenDurable(NodeId to, Message answer) {
         if (ledger.entries() <= synced || !site.safeguards.has(Safeguard.ANSWER_AFTER_SYNC)) {
+            Invariant.check(deferred.isEmpty(), "no reply may overtake a reply that waits for a sync");
             site.step.send(to, answer);
         } else {
             deferred.add(new Deferred(to, answer, ledger.entries()));
@@ -150,6 +152,8 @@ public final class PaxosReplica {
     /// Records that the first `entries` entries of the ledger are on disk, and sends the replies that waited for
     /// them.
     public void synced(long entries) {
+        Invariant.check(entries >= synced, "the number of synced entries must never decrease");
+        Invariant.check(entries <= ledger.entries(), "only written entries can be synced");
         synced = entries;
         while (!deferred.isEmpty() && deferred.getFirst().entries() <= synced) {
             Deferred one = deferred.remove();

@@ -1,6 +1,7 @@
 package io.murmur.consensus.paxos;
 
 import io.murmur.engine.keyspace.Lookups;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.LookupTable;
 import io.murmur.machine.NodeId;
@@ -229,6 +230,10 @@ final class Proposer {
 
     private void accept(Line line, Register register, Ballot ballot, Proposal base) {
         line.batch.forEach(one -> one.isProposed |= one.outcome.hasEffect());
+        Invariant.check(ballot.proposer() == id, "a proposer must use only its own ballots of this epoch");
+        Invariant.check(
+                line.proposed == null || ballot.isAfter(line.proposed),
+                "a retried batch must use a later ballot");
         line.proposed = ballot;
         long purgeMillis = site.step.now().wallMillis() + site.settings.purgeMillis();
         Proposal next = register.propose(ballot, base.version() + 1, purgeMillis);
@@ -248,6 +253,7 @@ final class Proposer {
     /// Starts a round. The local acceptor gets the request first, so its row always holds the last proposal of this
     /// proposer or a later one.
     private void ask(Line line, PaxosMessage.Ask ask, Proposal known) {
+        Invariant.check(line.ask == null, "a key must have only one round at a time");
         line.ask = ask;
         line.round = Round.begin(known);
         line.isLarge = known.state().length() > SMALL_BYTES_MAX;
@@ -286,6 +292,9 @@ final class Proposer {
         } else if (answer instanceof PaxosMessage.Refused) {
             site.step.count(PaxosMeter.Event.CONFLICT);
         }
+        Invariant.check(
+                line.ask != null && line.ask.question() == answer.question(),
+                "a reply must count only for the round that requested it");
         line.round = line.round.on(from, answer, site.replicas(), site.safeguards);
         switch (line.round.state()) {
             case OPEN -> {}
@@ -333,6 +342,7 @@ final class Proposer {
     }
 
     private void end(Line line, @Nullable Proposal chosen) {
+        Invariant.check(line.ask == null, "a batch must not end during a round");
         List<Reader> readers = List.copyOf(line.readers);
         line.readers.clear();
         line.batch.clear();

@@ -7,6 +7,7 @@ import io.murmur.consensus.group.GroupMessage;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Pages;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
@@ -174,6 +175,9 @@ final class Register {
     void raiseFloor(GroupMessage.Submit submit) {
         Caller caller = submit.name().caller();
         OfCaller one = processes.get(caller.node());
+        Invariant.check(
+                one == null || one.caller.start() <= caller.start(),
+                "a command of an earlier process must not run after one of a later process");
         if (one == null || !one.caller.equals(caller)) {
             one = new OfCaller(caller, 0);
             processes.put(caller.node(), one);
@@ -187,7 +191,8 @@ final class Register {
         raiseFloor(submit);
         OfCaller one =
                 Objects.requireNonNull(processes.get(submit.name().caller().node()));
-        one.replies.put(submit.name().number(), reply);
+        Reply previous = one.replies.put(submit.name().number(), reply);
+        Invariant.check(previous == null, "a command must take effect only once");
     }
 
     /// Drops the replies of the callers with the most bytes until the rest fits. A caller that retries such a command

@@ -2,6 +2,7 @@ package io.murmur.consensus.paxos;
 
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.WantedRows;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
@@ -226,6 +227,7 @@ final class Sweep {
                             .forEach(one -> site.step.copied((long) one.key().length()
                                     + one.proposal().state().length())));
         }
+        Invariant.check(purpose == Purpose.REPAIR || era > 0, "only a repair may read pages without a new era");
         NavigableMap<Key, Survey.Copies> registers = current.registers();
         long behind = registers.values().stream()
                 .filter(copies -> copies.latestAt(current::isVoter)

@@ -1,5 +1,6 @@
 package io.murmur.consensus.paxos;
 
+import io.murmur.machine.Invariant;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
 import java.util.List;
@@ -178,6 +179,7 @@ final class Upkeep {
             }
             case FILL, RECOVER -> {
                 recovery = null;
+                Invariant.check(!acceptor.isVoter(), "a replica must not vote while it is being filled");
                 acceptor.admit(done.forgotten());
                 finishedEntries = ledger.entries();
             }

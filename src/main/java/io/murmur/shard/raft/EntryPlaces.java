@@ -1,6 +1,7 @@
 package io.murmur.shard.raft;
 
 import io.murmur.consensus.raft.RaftRecord;
+import io.murmur.machine.Invariant;
 import java.util.ArrayDeque;
 
 /// Tracks which records of the node's shared log contain the entries of one Raft group that no checkpoint covers yet.
@@ -18,6 +19,9 @@ final class EntryPlaces {
     /// Records that the log record with the number `record` contains `written`.
     void note(RaftRecord written, long record) {
         if (written instanceof RaftRecord.Entries(var entries)) {
+            Invariant.check(
+                    places.isEmpty() || places.getLast().record() <= record,
+                    "log records must be noted in order");
             places.add(new Place(entries.getLast().index(), record));
         }
     }
