@@ -76,6 +76,7 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         try {
             cluster.await("the backup has begun", () -> !backup.isAlive() || isReadAt(node) ? "" : "it has not");
             cluster.pass(random.nextInt(INTERRUPT_MILLIS_MAX));
+            requireNoFailure(backup, "the backup");
         } finally {
             kill(backup, "the backup");
         }
@@ -115,6 +116,8 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
             questions.await(
                     key + " is restored",
                     () -> !restore.isAlive() || questions.ask(0, "EXISTS", key).equals("1"));
+            // Check this first, because the restore is right to fail once its node is gone.
+            requireNoFailure(restore, "the restore at " + key);
             if (killsNode) {
                 questions.nodes().kill(0);
             }
@@ -127,10 +130,13 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         }
     }
 
-    private void kill(Process command, String name) throws IOException {
+    private static void requireNoFailure(Process command, String name) throws IOException {
         if (!command.isAlive() && command.exitValue() != 0) {
             throw new IOException(name + " has failed with exit code " + command.exitValue());
         }
+    }
+
+    private void kill(Process command, String name) {
         cluster.say((command.isAlive() ? "kill -9 " : "too late to kill ") + name);
         command.descendants().forEach(ProcessHandle::destroyForcibly);
         command.destroyForcibly().onExit().join();
