@@ -2,7 +2,6 @@ package io.murmur.engine;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.bytes.XxHash64;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Content;
@@ -11,6 +10,7 @@ import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Reply;
 import io.murmur.resp.ReplyFormat;
@@ -36,7 +36,7 @@ record OnceCommand(NameTable<Command> commands) implements Command {
         Request asked = call.request().from(COMMAND_AT);
         Command command = commands.get(asked.at(0));
         if (command == null || asked.is(0, NAME)) {
-            throw new MalformedBytes(asked.text(0) + " cannot be carried out once");
+            throw new CommandError(asked.text(0) + " cannot be carried out once");
         }
         return run(
                 call.request().at(1), command, new Invocation(asked, call.keys(), call.client(), call.valueBytesMax()));
@@ -45,7 +45,7 @@ record OnceCommand(NameTable<Command> commands) implements Command {
     /// Runs a command unless it has run under this id.
     static Reply run(byte[] id, Command command, Invocation call) {
         if (id.length == 0 || id.length > Invocation.KEY_BYTES_MAX) {
-            throw new MalformedBytes("the operation id is empty, or longer than 64 KiB");
+            throw new CommandError("the operation id is empty, or longer than 64 KiB");
         }
         Key key = HiddenKeys.answer(id);
         byte[] mark = markOf(call.request(), call.database());
@@ -53,7 +53,7 @@ record OnceCommand(NameTable<Command> commands) implements Command {
         if (known != null && known.content() instanceof Content.Text(var answer)) {
             BytesReader stored = new BytesReader(answer.bytes());
             if (!Arrays.equals(mark, stored.bytes())) {
-                throw new MalformedBytes("the operation id belongs to another command; not executed");
+                throw new CommandError("the operation id belongs to another command; not executed");
             }
             return ReplyFormat.read(stored);
         }

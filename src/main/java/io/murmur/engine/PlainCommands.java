@@ -1,11 +1,11 @@
 package io.murmur.engine;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -39,7 +39,7 @@ final class PlainCommands {
     private static Reply ping(Invocation call) {
         Request request = call.request();
         if (request.size() > 2) {
-            throw new MalformedBytes("wrong number of arguments for 'ping' command");
+            throw new CommandError("wrong number of arguments for 'ping' command");
         }
         return request.size() == 2 ? Reply.bulk(request.at(1)) : PONG;
     }

@@ -1,6 +1,5 @@
 package io.murmur.resp;
 
-import io.murmur.bytes.MalformedBytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -81,7 +80,7 @@ public record KeyPositions(int first, int last, int step, Further further, int f
 
     /// Returns the positions of the keys in `request`.
     ///
-    /// @throws MalformedBytes if the request has fewer keys than it declares
+    /// @throws CommandError if the request has fewer keys than it declares
     public List<Integer> in(Request request) {
         int to = last >= 0 ? Math.min(last, request.size() - 1) : request.size() + last;
         List<Integer> positions = new ArrayList<>();
@@ -101,7 +100,7 @@ public record KeyPositions(int first, int last, int step, Further further, int f
     private void addCounted(Request request, int min, List<Integer> positions) {
         long count = request.number(furtherAt, MISCOUNTED);
         if (count < min || count >= request.size() - furtherAt) {
-            throw new MalformedBytes(MISCOUNTED);
+            throw new CommandError(MISCOUNTED);
         }
         IntStream.rangeClosed(furtherAt + 1, furtherAt + (int) count).forEach(positions::add);
     }
@@ -114,7 +113,7 @@ public record KeyPositions(int first, int last, int step, Further further, int f
         }
         int behind = request.size() - 1 - at;
         if (behind <= 0 || behind % 2 != 0) {
-            throw new MalformedBytes(MISCOUNTED);
+            throw new CommandError(MISCOUNTED);
         }
         IntStream.rangeClosed(at + 1, at + behind / 2).forEach(positions::add);
     }

@@ -1,6 +1,5 @@
 package io.murmur.resp;
 
-import io.murmur.bytes.MalformedBytes;
 import java.util.function.LongConsumer;
 
 /// Limits the total work of matching a [GlobPattern] against one page of names. The limit is needed because the
@@ -16,7 +15,7 @@ public final class MatchLimit implements LongConsumer {
     public void accept(long more) {
         steps += more;
         if (steps > STEPS_MAX) {
-            throw new MalformedBytes("the pattern takes too long to match; use a shorter one");
+            throw new CommandError("the pattern takes too long to match; use a shorter one");
         }
     }
 }

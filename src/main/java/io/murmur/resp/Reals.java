@@ -1,6 +1,5 @@
 package io.murmur.resp;
 
-import io.murmur.bytes.MalformedBytes;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -14,7 +13,7 @@ public final class Reals {
 
     /// Parses a number, which may be infinite.
     ///
-    /// @throws MalformedBytes with the message `complaint` if the text is not a valid number
+    /// @throws CommandError with the message `complaint` if the text is not a valid number
     public static double parse(byte[] text, String complaint) {
         String number = new String(text, StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
         double real = switch (number) {
@@ -23,7 +22,7 @@ public final class Reals {
             default -> finite(number);
         };
         if (Double.isNaN(real)) {
-            throw new MalformedBytes(complaint);
+            throw new CommandError(complaint);
         }
         return real + 0.0;
     }

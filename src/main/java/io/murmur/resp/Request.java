@@ -1,6 +1,5 @@
 package io.murmur.resp;
 
-import io.murmur.bytes.MalformedBytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -84,7 +83,7 @@ public final class Request {
 
     /// Parses an argument as a decimal integer. As in Redis, a `+` sign and leading zeros are not allowed.
     ///
-    /// @throws MalformedBytes if the argument is not an integer or is out of range
+    /// @throws CommandError if the argument is not an integer or is out of range
     public long number(int index) {
         return number(index, "value is not an integer or out of range");
     }
@@ -104,16 +103,16 @@ public final class Request {
                 // The error is thrown below.
             }
         }
-        throw new MalformedBytes(otherwise);
+        throw new CommandError(otherwise);
     }
 
     /// Parses an argument as a decimal integer from `min` to `max`.
     ///
-    /// @throws MalformedBytes if the argument is not an integer in that range
+    /// @throws CommandError if the argument is not an integer in that range
     public int number(int index, int min, int max) {
         long number = number(index);
         if (number < min || number > max) {
-            throw new MalformedBytes("value is out of range, it must be from " + min + " to " + max);
+            throw new CommandError("value is out of range, it must be from " + min + " to " + max);
         }
         return (int) number;
     }

@@ -1,6 +1,6 @@
 package io.murmur.script;
 
-import io.murmur.bytes.MalformedBytes;
+import io.murmur.resp.CommandError;
 import io.murmur.script.lua.Budget;
 import io.murmur.script.lua.Code;
 import io.murmur.script.lua.Compiler;
@@ -36,14 +36,14 @@ record Script(String digest, Code code, Writes writes, int sourceBytes) {
 
     /// Compiles a source.
     ///
-    /// @throws MalformedBytes when it is not valid
+    /// @throws CommandError when it is not valid
     static Script compile(String digest, byte[] source, Budget budget) {
         try {
             // The compiler skips a first line that starts with #.
             Code code = Compiler.compile(source, "user_script", budget);
             return new Script(digest, code, declaredIn(Values.text(source)), source.length);
         } catch (ScriptError invalid) {
-            throw new MalformedBytes("Error compiling script (new function): " + invalid.value());
+            throw new CommandError("Error compiling script (new function): " + invalid.value());
         }
     }
 
@@ -53,11 +53,11 @@ record Script(String digest, Code code, Writes writes, int sourceBytes) {
         }
         int end = source.indexOf('\n');
         if (end < 0) {
-            throw new MalformedBytes("Invalid script shebang");
+            throw new CommandError("Invalid script shebang");
         }
         List<String> words = List.of(source.substring(0, end).strip().split("\\s+", -1));
         if (!words.getFirst().equals("#!lua")) {
-            throw new MalformedBytes("Unexpected engine in script shebang: " + words.getFirst());
+            throw new CommandError("Unexpected engine in script shebang: " + words.getFirst());
         }
         List<String> flags = words.stream()
                 .skip(1)
@@ -68,13 +68,13 @@ record Script(String digest, Code code, Writes writes, int sourceBytes) {
 
     private static List<String> flagsOf(String option) {
         if (!option.startsWith(FLAGS_OPTION)) {
-            throw new MalformedBytes("Unknown lua shebang option: " + option);
+            throw new CommandError("Unknown lua shebang option: " + option);
         }
         String listed = option.substring(FLAGS_OPTION.length());
         List<String> flags = listed.isEmpty() ? List.of() : List.of(listed.split(",", -1));
         for (String flag : flags) {
             if (!FLAGS.contains(flag)) {
-                throw new MalformedBytes("Unexpected flag in script shebang: " + flag);
+                throw new CommandError("Unexpected flag in script shebang: " + flag);
             }
         }
         return flags;

@@ -2,12 +2,12 @@ package io.murmur.script;
 
 import io.murmur.access.rules.Refusal;
 import io.murmur.access.rules.User;
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.engine.lock.LockCommands;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Replies;
@@ -69,8 +69,8 @@ final class ScriptClient {
         try {
             Refusal refusal = user.refusal(facts, request);
             return refusal == null ? null : Reply.error("ACL failure in script: " + refusal.sentence());
-        } catch (MalformedBytes fault) {
-            return Reply.error(String.valueOf(fault.getMessage()));
+        } catch (CommandError error) {
+            return error.reply();
         }
     }
 

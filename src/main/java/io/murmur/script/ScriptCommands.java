@@ -1,12 +1,12 @@
 package io.murmur.script;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keys.ListingCommands;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.WorkLimits;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
@@ -81,10 +81,10 @@ public final class ScriptCommands implements Engine.Extension {
     private static int keyCount(Request request) {
         long count = request.number(2);
         if (count < 0) {
-            throw new MalformedBytes("Number of keys can't be negative");
+            throw new CommandError("Number of keys can't be negative");
         }
         if (count > request.size() - Sandbox.FIRST_KEY) {
-            throw new MalformedBytes("Number of keys can't be greater than number of args");
+            throw new CommandError("Number of keys can't be greater than number of args");
         }
         return (int) count;
     }

@@ -1,10 +1,10 @@
 package io.murmur.script;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
+import io.murmur.resp.CommandError;
 import io.murmur.script.lua.Values;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +50,7 @@ final class StoredScripts {
         }
         List<String> loaded = read(LOADED);
         if (loaded.size() >= LOADED_MAX) {
-            throw new MalformedBytes(LOADED_MAX + " scripts are loaded, which is the limit; SCRIPT FLUSH removes them");
+            throw new CommandError(LOADED_MAX + " scripts are loaded, which is the limit; SCRIPT FLUSH removes them");
         }
         loaded.add(digest);
         write(LOADED, loaded);

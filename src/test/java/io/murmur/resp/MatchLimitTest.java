@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.bytes.MalformedBytes;
 import org.junit.jupiter.api.Test;
 
 final class MatchLimitTest {
@@ -17,6 +16,6 @@ final class MatchLimitTest {
         limit.accept(499_000_000);
         assertTrue(new GlobPattern("*[ab]".getBytes(US_ASCII)).matches(name, limit));
         GlobPattern expensive = new GlobPattern(("*[" + "b".repeat(1_000) + "]").getBytes(US_ASCII));
-        assertThrows(MalformedBytes.class, () -> expensive.matches(name, limit));
+        assertThrows(CommandError.class, () -> expensive.matches(name, limit));
     }
 }

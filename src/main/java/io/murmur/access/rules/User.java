@@ -87,7 +87,7 @@ public record User(
     /// Why the user may not carry out `request`; null if it may.
     ///
     /// @param command the facts about the command of `request`
-    /// @throws MalformedBytes when the request has fewer keys than it says
+    /// @throws io.murmur.resp.CommandError when the request has fewer keys than it says
     public @Nullable Refusal refusal(CommandFacts command, Request request) {
         if (!command.isForEveryone() && !mayUse(command)) {
             String shown = command.shownName();

@@ -13,6 +13,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -100,8 +101,10 @@ final class Cuts {
         expire(now);
         try {
             return run(command, arrived, keys, now);
-        } catch (MalformedBytes fault) {
-            return Reply.error(String.valueOf(fault.getMessage()));
+        } catch (CommandError error) {
+            return error.reply();
+        } catch (MalformedBytes malformed) {
+            return Reply.error(String.valueOf(malformed.getMessage()));
         } catch (IllegalArgumentException | IndexOutOfBoundsException defect) {
             // A corrupt collection must fail only this command. Otherwise it would crash one leader after another.
             throw new CommandDefect(CutStep.COMMAND, defect);

@@ -3,6 +3,7 @@ package io.murmur.consensus.group;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Request;
 import java.util.List;
 import java.util.stream.Stream;
@@ -105,7 +106,15 @@ public sealed interface GroupOperation
         } else if (commands.size() != 1 || !watched.isEmpty()) {
             throw new MalformedBytes("only a transaction can have several commands or watched keys");
         }
-        Request only = commands.getFirst();
+        try {
+            return ofSingle(commands.getFirst());
+        } catch (CommandError notANumber) {
+            // Nodes write these numbers, not clients. An invalid number means that the message is damaged.
+            throw new MalformedBytes(String.valueOf(notANumber.getMessage()));
+        }
+    }
+
+    private static GroupOperation ofSingle(Request only) {
         if (only.is(0, "WATCH")) {
             return new Watch(only);
         } else if (only.is(0, CutStep.COMMAND) && only.size() > 2) {

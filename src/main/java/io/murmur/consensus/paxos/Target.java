@@ -1,12 +1,12 @@
 package io.murmur.consensus.paxos;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.consensus.group.GroupOperation;
 import io.murmur.engine.Sequenced;
 import io.murmur.engine.keys.KeyCommands;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.lock.LockCommands;
 import io.murmur.machine.Key;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Request;
@@ -68,7 +68,7 @@ record Target(Key key, Use use) {
     private static List<Integer> placesIn(Request command, CommandFacts facts) {
         try {
             return facts.accepts(command.size()) ? facts.keys().in(command) : List.of();
-        } catch (MalformedBytes _) {
+        } catch (CommandError _) {
             // The engine reports the error when it executes the command.
             return List.of();
         }

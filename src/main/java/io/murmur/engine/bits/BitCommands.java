@@ -1,12 +1,12 @@
 package io.murmur.engine.bits;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.StoredString;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -48,7 +48,7 @@ public final class BitCommands {
     /// Any place that Redis takes may be read. A write also needs room for the string that it makes.
     static long checkedPlace(long place) {
         if (place < 0 || place > PLACE_MAX) {
-            throw new MalformedBytes(BAD_PLACE);
+            throw new CommandError(BAD_PLACE);
         }
         return place;
     }
@@ -64,7 +64,7 @@ public final class BitCommands {
         String fault = "bit is not an integer or out of range";
         long bit = call.request().number(3, fault);
         if (bit != 0 && bit != 1) {
-            throw new MalformedBytes(fault);
+            throw new CommandError(fault);
         }
         StoredString string = call.string(call.key(1));
         int at = (int) (place / Byte.SIZE);
@@ -91,7 +91,7 @@ public final class BitCommands {
     private static Reply find(Invocation call) {
         long bit = call.request().number(2);
         if (bit != 0 && bit != 1) {
-            throw new MalformedBytes("The bit argument must be 1 or 0.");
+            throw new CommandError("The bit argument must be 1 or 0.");
         }
         BitRange range = BitRange.ofSearch(call.request());
         StoredString string = call.string(call.key(1));
@@ -114,7 +114,7 @@ public final class BitCommands {
         if (!isNot && !isAnd && !isOr && !request.is(1, "XOR")) {
             throw Invocation.syntaxError();
         } else if (isNot && request.size() != 4) {
-            throw new MalformedBytes("BITOP NOT must be called with a single source key.");
+            throw new CommandError("BITOP NOT must be called with a single source key.");
         }
         byte[] result = bytesOf(call.text(call.key(3))).clone();
         // One source at a time, since there may be more than the heap holds.

@@ -1,9 +1,9 @@
 package io.murmur.engine.bits;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.StoredString;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -48,7 +48,7 @@ final class BitFieldCommand {
         List<Operation> operations = parse(call);
         boolean writes = operations.stream().anyMatch(operation -> operation.action() != Action.GET);
         if (writes && onlyReads) {
-            throw new MalformedBytes("BITFIELD_RO only supports the GET subcommand");
+            throw new CommandError("BITFIELD_RO only supports the GET subcommand");
         }
         StoredString string = call.string(call.key(1));
         // As in Redis, the string grows even for an operation that then fails.
@@ -130,7 +130,7 @@ final class BitFieldCommand {
                 return overflow;
             }
         }
-        throw new MalformedBytes("Invalid OVERFLOW type specified");
+        throw new CommandError("Invalid OVERFLOW type specified");
     }
 
     /// A place in bits, or behind `#` in numbers of this size.

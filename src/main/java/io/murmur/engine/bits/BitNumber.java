@@ -1,6 +1,6 @@
 package io.murmur.engine.bits;
 
-import io.murmur.bytes.MalformedBytes;
+import io.murmur.resp.CommandError;
 import java.math.BigInteger;
 
 /// The type of a number within a string: `i1` to `i64` with a sign, `u1` to `u63` without.
@@ -13,7 +13,7 @@ record BitNumber(boolean isSigned, int bits) {
 
     /// Parses a type.
     ///
-    /// @throws MalformedBytes when it is none
+    /// @throws CommandError when it is none
     static BitNumber parse(String text) {
         boolean isSigned = text.startsWith("i");
         if (text.matches("[iu][1-9][0-9]?")) {
@@ -22,7 +22,7 @@ record BitNumber(boolean isSigned, int bits) {
                 return new BitNumber(isSigned, bits);
             }
         }
-        throw new MalformedBytes(
+        throw new CommandError(
                 "Invalid bitfield type. Use something like i16 u8. Note that u64 is not supported but i64" + " is.");
     }
 

@@ -2,12 +2,12 @@ package io.murmur.engine.collection;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.bytes.XxHash64;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Invocation;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.GlobPattern;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -102,7 +102,7 @@ public final class HashedNames {
         try {
             return Long.parseUnsignedLong(text);
         } catch (NumberFormatException _) {
-            throw new MalformedBytes("invalid cursor");
+            throw new CommandError("invalid cursor");
         }
     }
 }

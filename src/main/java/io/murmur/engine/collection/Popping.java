@@ -1,11 +1,11 @@
 package io.murmur.engine.collection;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.Blocked;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.machine.Key;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Reals;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -86,10 +86,10 @@ public record Popping(CollectionType type, String first, String last) {
     /// Returns `millis` if a client may wait so long.
     public static long checkedTimeout(Invocation call, long millis) {
         if (millis < 0) {
-            throw new MalformedBytes("timeout is negative");
+            throw new CommandError("timeout is negative");
         }
         if (millis > Long.MAX_VALUE - call.keys().untrackedMillis()) {
-            throw new MalformedBytes("timeout is out of range");
+            throw new CommandError("timeout is out of range");
         }
         return millis;
     }

@@ -1,9 +1,9 @@
 package io.murmur.engine.collection;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Invocation;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +55,7 @@ public final class RandomElements {
                 throw Invocation.syntaxError();
             }
             if (Math.abs(count) > Long.MAX_VALUE / 2) {
-                throw new MalformedBytes("value is out of range");
+                throw new CommandError("value is out of range");
             }
         }
         return count;
@@ -65,7 +65,7 @@ public final class RandomElements {
     public static long negatable(Request request, int index) {
         long number = request.number(index);
         if (number == Long.MIN_VALUE) {
-            throw new MalformedBytes(
+            throw new CommandError(
                     "value is out of range, value must between " + -Long.MAX_VALUE + " and " + Long.MAX_VALUE);
         }
         return number;

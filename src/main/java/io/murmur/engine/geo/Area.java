@@ -1,8 +1,8 @@
 package io.murmur.engine.geo;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.collection.Ranks;
 import io.murmur.engine.sortedset.Ranking;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Reals;
 import io.murmur.resp.Request;
 import java.util.List;
@@ -20,7 +20,7 @@ record Area(boolean isBox, double eastMeters, double northMeters, LengthUnit uni
     static Area circleAt(Request request, int index) {
         double radius = Reals.parse(request.at(index), "need numeric radius");
         if (radius < 0) {
-            throw new MalformedBytes("radius cannot be negative");
+            throw new CommandError("radius cannot be negative");
         }
         LengthUnit unit = LengthUnit.at(request, index + 1);
         return new Area(false, radius * unit.meters, radius * unit.meters, unit);
@@ -31,7 +31,7 @@ record Area(boolean isBox, double eastMeters, double northMeters, LengthUnit uni
         double width = Reals.parse(request.at(index), "need numeric width");
         double height = Reals.parse(request.at(index + 1), "need numeric height");
         if (width < 0 || height < 0) {
-            throw new MalformedBytes("height or width cannot be negative");
+            throw new CommandError("height or width cannot be negative");
         }
         LengthUnit unit = LengthUnit.at(request, index + 2);
         return new Area(true, width * unit.meters / 2, height * unit.meters / 2, unit);

@@ -1,11 +1,11 @@
 package io.murmur.engine.geo;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.collection.Ranks;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.sortedset.Ranking;
 import io.murmur.engine.sortedset.Scored;
 import io.murmur.machine.Key;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -107,7 +107,7 @@ final class GeoSearch {
         if (found != null) {
             centre = found;
         } else if (places.size() > 0) {
-            throw new MalformedBytes("could not decode requested zset member");
+            throw new CommandError("could not decode requested zset member");
         }
     }
 
@@ -144,7 +144,7 @@ final class GeoSearch {
         if (call.hasOption(at, "COUNT", 1)) {
             count = request.number(at + 1);
             if (count <= 0) {
-                throw new MalformedBytes("COUNT must be > 0");
+                throw new CommandError("COUNT must be > 0");
             }
             return 2;
         } else if (request.is(at, "ASC") || request.is(at, "DESC")) {
@@ -160,20 +160,20 @@ final class GeoSearch {
 
     private void checkStoring(String subject) {
         if (target != null && !EnumSet.of(Flag.ANY).containsAll(flags)) {
-            throw new MalformedBytes(subject + " is not compatible with WITHDIST, WITHHASH and WITHCOORD options");
+            throw new CommandError(subject + " is not compatible with WITHDIST, WITHHASH and WITHCOORD options");
         }
     }
 
     private void requireOne(Choice one, String conjunction, Choice other) {
         if (!choices.contains(one) && !choices.contains(other)) {
-            throw new MalformedBytes(
+            throw new CommandError(
                     "exactly one of " + one + conjunction + other + " can be specified for " + request.text(0));
         }
     }
 
     private Reply answer(String event) {
         if (flags.contains(Flag.ANY) && count == 0) {
-            throw new MalformedBytes("the ANY argument requires COUNT argument");
+            throw new CommandError("the ANY argument requires COUNT argument");
         }
         List<Hit> hits = find();
         return target == null

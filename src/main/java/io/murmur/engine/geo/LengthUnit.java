@@ -1,6 +1,6 @@
 package io.murmur.engine.geo;
 
-import io.murmur.bytes.MalformedBytes;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 
@@ -25,7 +25,7 @@ enum LengthUnit {
                 return unit;
             }
         }
-        throw new MalformedBytes("unsupported unit provided. please use M, KM, FT, MI");
+        throw new CommandError("unsupported unit provided. please use M, KM, FT, MI");
     }
 
     Reply shown(double distanceMeters) {

@@ -1,8 +1,8 @@
 package io.murmur.engine.geo;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.sortedset.Ranking;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Reals;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -34,7 +34,7 @@ record Position(double longitude, double latitude) {
         double longitude = Reals.parse(request.at(index), "value is not a valid float");
         double latitude = Reals.parse(request.at(index + 1), "value is not a valid float");
         if (Math.abs(longitude) > LONGITUDE_MAX || Math.abs(latitude) > LATITUDE_MAX) {
-            throw new MalformedBytes("invalid longitude,latitude pair " + quoted(longitude) + "," + quoted(latitude));
+            throw new CommandError("invalid longitude,latitude pair " + quoted(longitude) + "," + quoted(latitude));
         }
         return new Position(longitude, latitude);
     }

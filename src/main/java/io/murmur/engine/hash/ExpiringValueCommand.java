@@ -1,9 +1,9 @@
 package io.murmur.engine.hash;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.Expiry;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -84,7 +84,7 @@ final class ExpiringValueCommand {
         if (!request.is(at, "FNX") && !request.is(at, "FXX")) {
             return parseExpiry(at);
         } else if (ifNoneExists || ifAllExist) {
-            throw new MalformedBytes("Only one of FXX or FNX arguments can be specified");
+            throw new CommandError("Only one of FXX or FNX arguments can be specified");
         }
         ifNoneExists = request.is(at, "FNX");
         ifAllExist = !ifNoneExists;
@@ -97,13 +97,13 @@ final class ExpiringValueCommand {
         if (unit == null && !request.is(at, timeless)) {
             return 0;
         } else if (hasExpiryOption) {
-            throw new MalformedBytes("Only one of EX, PX, EXAT, PXAT or " + timeless + " arguments can be specified");
+            throw new CommandError("Only one of EX, PX, EXAT, PXAT or " + timeless + " arguments can be specified");
         }
         hasExpiryOption = true;
         if (unit == null) {
             return 1;
         } else if (at + 1 == request.size()) {
-            throw new MalformedBytes("missing expire time");
+            throw new CommandError("missing expire time");
         }
         end = unit.endOfFieldAt(call, at + 1);
         return 2;

@@ -1,10 +1,10 @@
 package io.murmur.engine.hash;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Expiry;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -68,7 +68,7 @@ final class FieldExpiryCommands {
             return 0;
         });
         if (conditions.size() > 1) {
-            throw new MalformedBytes("Multiple condition flags specified");
+            throw new CommandError("Multiple condition flags specified");
         }
         FieldChanges changes = new FieldChanges(call, hash, end);
         Reply replies = fields.replyToEach(call, name -> {

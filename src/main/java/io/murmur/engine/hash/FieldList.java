@@ -1,7 +1,7 @@
 package io.murmur.engine.hash;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.Invocation;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -42,9 +42,9 @@ record FieldList(int from, int to) {
     static FieldList only(Invocation call) {
         Request request = call.request();
         if (!request.is(2, "FIELDS")) {
-            throw new MalformedBytes("Mandatory argument FIELDS is missing or not at the right position");
+            throw new CommandError("Mandatory argument FIELDS is missing or not at the right position");
         } else if (call.atLeast(1, 3, "Number of fields must be a positive integer") != request.size() - 4) {
-            throw new MalformedBytes("The `numfields` parameter must match the number of arguments");
+            throw new CommandError("The `numfields` parameter must match the number of arguments");
         }
         return new FieldList(4, request.size());
     }
@@ -63,11 +63,11 @@ record FieldList(int from, int to) {
                 fields = listAt(call, at, syntax);
                 at = fields.to;
             } else {
-                throw new MalformedBytes("FIELDS keyword specified multiple times");
+                throw new CommandError("FIELDS keyword specified multiple times");
             }
         }
         if (fields == null) {
-            throw new MalformedBytes("missing FIELDS argument");
+            throw new CommandError("missing FIELDS argument");
         }
         return fields;
     }
@@ -75,7 +75,7 @@ record FieldList(int from, int to) {
     private static int afterOption(Request request, int at, IntUnaryOperator option) {
         int length = option.applyAsInt(at);
         if (length == 0) {
-            throw new MalformedBytes("unknown argument: " + request.text(at, QUOTED_BYTES_MAX));
+            throw new CommandError("unknown argument: " + request.text(at, QUOTED_BYTES_MAX));
         }
         return at + length;
     }
@@ -83,14 +83,14 @@ record FieldList(int from, int to) {
     private static FieldList listAt(Invocation call, int at, Syntax syntax) {
         int size = call.request().size();
         if (syntax == Syntax.EXPIRE && at + 2 >= size) {
-            throw new MalformedBytes("FIELDS requires at least numfields and one field argument");
+            throw new CommandError("FIELDS requires at least numfields and one field argument");
         } else if (at + 1 >= size) {
             throw call.arityError();
         }
         long count = Math.min(call.atLeast(1, at + 1, syntax.countError), COUNT_MAX);
         int to = at + 2 + (int) count * syntax.argumentsPerField;
         if (to > size) {
-            throw new MalformedBytes("wrong number of arguments");
+            throw new CommandError("wrong number of arguments");
         }
         return new FieldList(at + 2, to);
     }

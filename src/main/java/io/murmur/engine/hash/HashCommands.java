@@ -1,6 +1,5 @@
 package io.murmur.engine.hash;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.collection.Answers;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.collection.RandomElements;
@@ -11,6 +10,7 @@ import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.text.ExtendedReal;
 import io.murmur.engine.text.NumberCommands;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -136,7 +136,7 @@ public final class HashCommands {
     private static Reply addReal(Invocation call) {
         ExtendedReal amount = ExtendedReal.parse(call.request().at(3));
         if (amount.isInfinite()) {
-            throw new MalformedBytes("value is NaN or Infinity");
+            throw new CommandError("value is NaN or Infinity");
         }
         Hash hash = hash(call);
         byte[] before = hash.get(call.request().at(2));

@@ -1,11 +1,11 @@
 package io.murmur.engine.keys;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Expiry;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -51,13 +51,13 @@ final class ExpiryCommands {
                 } else if (request.is(i, "LT")) {
                     ifEarlier = true;
                 } else {
-                    throw new MalformedBytes("Unsupported option " + request.text(i));
+                    throw new CommandError("Unsupported option " + request.text(i));
                 }
             }
             if (ifNone && (ifAny || ifLater || ifEarlier)) {
-                throw new MalformedBytes("NX and XX, GT or LT options at the same time are not compatible");
+                throw new CommandError("NX and XX, GT or LT options at the same time are not compatible");
             } else if (ifLater && ifEarlier) {
-                throw new MalformedBytes("GT and LT options at the same time are not compatible");
+                throw new CommandError("GT and LT options at the same time are not compatible");
             }
             return new Conditions(ifNone, ifAny, ifLater, ifEarlier);
         }

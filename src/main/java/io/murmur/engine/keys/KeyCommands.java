@@ -1,6 +1,5 @@
 package io.murmur.engine.keys;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Invocation;
@@ -8,6 +7,7 @@ import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.StoredString;
 import io.murmur.machine.Key;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -76,7 +76,7 @@ public final class KeyCommands {
         Key to = call.key(2);
         Item item = call.keys().find(from);
         if (item == null) {
-            throw new MalformedBytes("no such key");
+            throw new CommandError("no such key");
         } else if (!replaces && call.keys().has(to)) {
             return Replies.ZERO;
         }
@@ -103,7 +103,7 @@ public final class KeyCommands {
         Key from = call.key(1);
         Key to = call.key(database, request.at(2));
         if (from.equals(to)) {
-            throw new MalformedBytes("source and destination objects are the same");
+            throw new CommandError("source and destination objects are the same");
         }
         Item item = call.keys().find(from);
         if (item == null || (!replaces && call.keys().has(to))) {
@@ -117,7 +117,7 @@ public final class KeyCommands {
     private static Reply move(Invocation call) {
         int database = databaseAt(call, 2);
         if (database == call.database()) {
-            throw new MalformedBytes("source and destination objects are the same");
+            throw new CommandError("source and destination objects are the same");
         }
         Key from = call.key(1);
         Key to = call.key(database, call.request().at(1));
@@ -132,7 +132,7 @@ public final class KeyCommands {
     private static int databaseAt(Invocation call, int index) {
         long database = call.request().number(index);
         if (database < 0 || database >= call.keys().surroundings().databases()) {
-            throw new MalformedBytes("DB index is out of range");
+            throw new CommandError("DB index is out of range");
         }
         return (int) database;
     }

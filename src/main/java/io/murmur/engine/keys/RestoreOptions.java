@@ -1,7 +1,7 @@
 package io.murmur.engine.keys;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.Invocation;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Request;
 
 /// The options of `RESTORE`: `[REPLACE] [ABSTTL] [IDLETIME seconds] [FREQ frequency]`. The last two concern eviction,
@@ -43,7 +43,7 @@ public record RestoreOptions(boolean replaces, boolean isAbsolute, boolean hasBo
 
     private static long upTo(long max, long number, String complaint) {
         if (number < 0 || number > max) {
-            throw new MalformedBytes(complaint);
+            throw new CommandError(complaint);
         }
         return number;
     }

@@ -1,10 +1,8 @@
 package io.murmur.engine.keys;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.collection.Answers;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.keyspace.CollectionType;
-import io.murmur.engine.keyspace.CommandError;
 import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
@@ -13,6 +11,7 @@ import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.sortedset.Ranking;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Reals;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -83,7 +82,7 @@ final class SortCommand {
     private void requireAllKeys(String option) {
         String rules = " " + call.client().userRules() + " ";
         if (!rules.isBlank() && !rules.contains(" ~* ") && !rules.contains(" %R~* ")) {
-            throw new MalformedBytes(option + " option of SORT denied due to insufficient ACL permissions.");
+            throw new CommandError(option + " option of SORT denied due to insufficient ACL permissions.");
         }
     }
 

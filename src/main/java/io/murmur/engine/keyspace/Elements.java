@@ -3,6 +3,7 @@ package io.murmur.engine.keyspace;
 import io.murmur.bytes.BytesReader;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

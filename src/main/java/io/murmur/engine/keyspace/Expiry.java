@@ -1,6 +1,6 @@
 package io.murmur.engine.keyspace;
 
-import io.murmur.bytes.MalformedBytes;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Request;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +65,7 @@ public enum Expiry {
     /// The same for a field of a hash: a negative number is an error.
     public long endOfFieldAt(Invocation call, int index) {
         if (call.request().number(index) < 0) {
-            throw new MalformedBytes("invalid expire time, must be >= 0");
+            throw new CommandError("invalid expire time, must be >= 0");
         }
         long end = endAt(call, index);
         if (end > FIELD_MILLIS_MAX) {
@@ -74,8 +74,8 @@ public enum Expiry {
         return end;
     }
 
-    private static MalformedBytes invalid(Invocation call) {
+    private static CommandError invalid(Invocation call) {
         String command = call.request().text(0).toLowerCase(Locale.ROOT);
-        return new MalformedBytes("invalid expire time in '" + command + "' command");
+        return new CommandError("invalid expire time in '" + command + "' command");
     }
 }

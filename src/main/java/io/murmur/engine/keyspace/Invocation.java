@@ -1,8 +1,8 @@
 package io.murmur.engine.keyspace;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Request;
 import java.util.List;
 import java.util.Locale;
@@ -33,10 +33,10 @@ public record Invocation(Request request, Workspace keys, Client client, int val
     /// A key by its name, which has to be one of this partition.
     public Key key(int database, byte[] name) {
         if (name.length > KEY_BYTES_MAX) {
-            throw new MalformedBytes("a key of " + name.length + " bytes is too large");
+            throw new CommandError("a key of " + name.length + " bytes is too large");
         }
         if (database == 0 && Key.isReserved(name)) {
-            throw new MalformedBytes("the key begins with bytes that are reserved");
+            throw new CommandError("the key begins with bytes that are reserved");
         }
         Key key = Key.in(database, name);
         if (!keys.holds(key)) {
@@ -140,15 +140,15 @@ public record Invocation(Request request, Workspace keys, Client client, int val
         }
     }
 
-    static MalformedBytes tooLongError() {
-        return new MalformedBytes("string exceeds maximum allowed size (proto-max-bulk-len)");
+    static CommandError tooLongError() {
+        return new CommandError("string exceeds maximum allowed size (proto-max-bulk-len)");
     }
 
     /// The number at argument `index`, which is `min` or more.
     public long atLeast(long min, int index, String otherwise) {
         long number = request.number(index, otherwise);
         if (number < min) {
-            throw new MalformedBytes(otherwise);
+            throw new CommandError(otherwise);
         }
         return number;
     }
@@ -169,18 +169,18 @@ public record Invocation(Request request, Workspace keys, Client client, int val
     }
 
     /// The error for too many or too few arguments.
-    public MalformedBytes arityError() {
-        return new MalformedBytes("wrong number of arguments for '" + name() + "' command");
+    public CommandError arityError() {
+        return new CommandError("wrong number of arguments for '" + name() + "' command");
     }
 
     /// The error for arguments in no valid order.
-    public static MalformedBytes syntaxError() {
-        return new MalformedBytes("syntax error");
+    public static CommandError syntaxError() {
+        return new CommandError("syntax error");
     }
 
     /// The error for a subcommand that does not exist, or not with these arguments.
-    public MalformedBytes subcommandError() {
-        return new MalformedBytes("unknown subcommand or wrong number of arguments for '"
+    public CommandError subcommandError() {
+        return new CommandError("unknown subcommand or wrong number of arguments for '"
                 + request.text(1, QUOTED_BYTES_MAX) + "'. Try " + name().toUpperCase(Locale.ROOT) + " HELP.");
     }
 }

@@ -1,8 +1,8 @@
 package io.murmur.engine.keyspace;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -153,7 +153,7 @@ public final class StoredString {
 
     /// Overwrites the bytes from `offset` on. The string is padded with zeros as far as that needs.
     ///
-    /// @throws MalformedBytes when it would become too long
+    /// @throws CommandError when it would become too long
     public void write(long offset, byte[] part) {
         boolean maySplit = chunks != null || keys.surroundings().maySplitStrings();
         if (offset > (maySplit ? LENGTH_MAX : valueBytesMax) - part.length) {

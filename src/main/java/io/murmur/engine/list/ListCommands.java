@@ -1,6 +1,5 @@
 package io.murmur.engine.list;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.collection.Answers;
 import io.murmur.engine.collection.Popping;
 import io.murmur.engine.collection.Ranks;
@@ -9,6 +8,7 @@ import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Invocation;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -133,11 +133,11 @@ public final class ListCommands {
     private static Reply set(Invocation call) {
         Elements list = list(call, 1);
         if (!list.exists()) {
-            throw new MalformedBytes("no such key");
+            throw new CommandError("no such key");
         }
         long rank = rankIn(list, call);
         if (rank < 0) {
-            throw new MalformedBytes("index out of range");
+            throw new CommandError("index out of range");
         }
         list.remove(rank, rank + 1);
         list.insert(rank, call.request().at(3));

@@ -1,11 +1,11 @@
 package io.murmur.engine.list;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.collection.RandomElements;
 import io.murmur.engine.collection.Ranks;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Invocation;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -106,7 +106,7 @@ final class ListSearch {
     private static long rankAt(Request request, int index) {
         long rank = RandomElements.negatable(request, index);
         if (rank == 0) {
-            throw new MalformedBytes("RANK can't be zero: use 1 to start from the first match, 2 from the second ... "
+            throw new CommandError("RANK can't be zero: use 1 to start from the first match, 2 from the second ... "
                     + "or use negative to start from the end of the list");
         }
         return rank;

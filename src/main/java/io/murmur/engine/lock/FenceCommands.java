@@ -1,14 +1,13 @@
 package io.murmur.engine.lock;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.Engine;
-import io.murmur.engine.keyspace.CommandError;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Reply;
@@ -59,7 +58,7 @@ record FenceCommands(CommandTable table, Engine engine, Safeguards safeguards) {
                 ? List.of()
                 : facts.keys().in(fenced);
         if (places.isEmpty()) {
-            throw new MalformedBytes("KV.FENCE needs a valid command with keys");
+            throw new CommandError("KV.FENCE needs a valid command with keys");
         }
         return places;
     }

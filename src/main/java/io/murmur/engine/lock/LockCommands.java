@@ -1,6 +1,5 @@
 package io.murmur.engine.lock;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Expiry;
@@ -8,6 +7,7 @@ import io.murmur.engine.keyspace.Invocation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
@@ -66,7 +66,7 @@ public record LockCommands(CommandTable table, Safeguards safeguards) implements
         String owner = new String(call.request().at(2), StandardCharsets.ISO_8859_1);
         long end = Expiry.PX.endOfValueAt(call, 3);
         if (owner.isEmpty()) {
-            throw new MalformedBytes("the owner of a lock must not be empty");
+            throw new CommandError("the owner of a lock must not be empty");
         }
         Held held = lockAt(call, key);
         if (held == null) {

@@ -1,6 +1,5 @@
 package io.murmur.engine.lock;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Pages;
@@ -8,6 +7,7 @@ import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.resp.CommandError;
 
 /// Issues fencing tokens, and stores them in hidden rows.
 final class Tokens {
@@ -29,7 +29,7 @@ final class Tokens {
         long last = safeguards.has(Safeguard.TOKEN_EXCEEDS_LAST) ? read(keys, HiddenKeys.LAST_TOKEN) : 0;
         long millis = safeguards.has(Safeguard.TOKEN_FOLLOWS_TIME) ? Math.min(keys.wallMillis(), MILLIS_MAX) : 0;
         if (last >= MAX) {
-            throw new MalformedBytes("all fencing tokens are used up");
+            throw new CommandError("all fencing tokens are used up");
         }
         long token = Math.max(last + 1, millis * PER_MILLI);
         write(keys, HiddenKeys.LAST_TOKEN, token);
@@ -49,7 +49,7 @@ final class Tokens {
     static long at(Invocation call, int index) {
         long token = call.atLeast(1, index, NO_TOKEN);
         if (token > MAX) {
-            throw new MalformedBytes(NO_TOKEN);
+            throw new CommandError(NO_TOKEN);
         }
         return token;
     }

@@ -1,6 +1,5 @@
 package io.murmur.engine.set;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Element;
@@ -8,6 +7,7 @@ import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Request;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -68,7 +68,7 @@ public record Members(Elements elements) {
         try {
             Request.ofBytes(text).number(0);
             return true;
-        } catch (MalformedBytes _) {
+        } catch (CommandError _) {
             return false;
         }
     }

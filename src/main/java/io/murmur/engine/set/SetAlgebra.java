@@ -1,12 +1,12 @@
 package io.murmur.engine.set;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.machine.Key;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -47,7 +47,7 @@ enum SetAlgebra {
         Request request = call.request();
         long keys = call.atLeast(1, 1, "numkeys should be greater than 0");
         if (keys > request.size() - 2) {
-            throw new MalformedBytes("Number of keys can't be greater than number of args");
+            throw new CommandError("Number of keys can't be greater than number of args");
         }
         int end = 2 + (int) keys;
         long limit = 0;

@@ -1,8 +1,8 @@
 package io.murmur.engine.sortedset;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Reals;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -59,11 +59,11 @@ public final class AddCommand {
         if (arguments == 0 || arguments % 2 != 0) {
             throw Invocation.syntaxError();
         } else if (has(Option.NX) && has(Option.XX)) {
-            throw new MalformedBytes("XX and NX options at the same time are not compatible");
+            throw new CommandError("XX and NX options at the same time are not compatible");
         } else if (has(Option.NX) ? has(Option.GT) || has(Option.LT) : has(Option.GT) && has(Option.LT)) {
-            throw new MalformedBytes("GT, LT, and/or NX options at the same time are not compatible");
+            throw new CommandError("GT, LT, and/or NX options at the same time are not compatible");
         } else if (has(Option.INCR) && arguments > 2) {
-            throw new MalformedBytes("INCR option supports a single increment-element pair");
+            throw new CommandError("INCR option supports a single increment-element pair");
         }
     }
 
@@ -97,7 +97,7 @@ public final class AddCommand {
             return before == null && !has(Option.XX);
         }
         if (Double.isNaN(score)) {
-            throw new MalformedBytes("resulting score is not a number (NaN)");
+            throw new CommandError("resulting score is not a number (NaN)");
         }
         return !(has(Option.GT) && score <= before) && !(has(Option.LT) && score >= before);
     }

@@ -1,6 +1,5 @@
 package io.murmur.engine.sortedset;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Command;
@@ -12,6 +11,7 @@ import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.set.Members;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Reals;
 import io.murmur.resp.Reply;
@@ -131,7 +131,7 @@ final class Combination {
     private void readSources(int keysAt) {
         long count = call.request().number(keysAt - 1);
         if (count < 1) {
-            throw new MalformedBytes("at least 1 input key is needed for '" + call.name() + "' command");
+            throw new CommandError("at least 1 input key is needed for '" + call.name() + "' command");
         } else if (count > call.request().size() - keysAt) {
             throw Invocation.syntaxError();
         }

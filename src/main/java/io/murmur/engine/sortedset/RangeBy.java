@@ -1,7 +1,7 @@
 package io.murmur.engine.sortedset;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.collection.Ranks;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Reals;
 import io.murmur.resp.Request;
 import java.util.Arrays;
@@ -46,7 +46,7 @@ enum RangeBy {
         if (end.length == 1 && (mark == '-' || mark == '+')) {
             return set -> mark == '-' ? 0 : set.size();
         } else if (mark != '(' && mark != '[') {
-            throw new MalformedBytes("min or max not valid string range item");
+            throw new CommandError("min or max not valid string range item");
         }
         // A zero behind a member makes the next greater one.
         byte[] member = Arrays.copyOfRange(end, 1, end.length + ((mark == '(') != isUpper ? 1 : 0));

@@ -1,9 +1,9 @@
 package io.murmur.engine.sortedset;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.collection.Ranks;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Invocation;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -69,10 +69,10 @@ final class RangeCommands {
         readOptions(call.request(), keyAt);
         RangeBy way = by == null ? RangeBy.RANK : by;
         if (limit != -1 && way == RangeBy.RANK) {
-            throw new MalformedBytes(
+            throw new CommandError(
                     "syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX");
         } else if (withScores && way == RangeBy.LEX) {
-            throw new MalformedBytes("syntax error, WITHSCORES not supported in combination with BYLEX");
+            throw new CommandError("syntax error, WITHSCORES not supported in combination with BYLEX");
         }
         Function<Ranking, Ranks> range = way.parse(call.request(), keyAt + 1, isReversed);
         Ranking set = Ranking.of(call.keys(), call.key(keyAt));

@@ -1,8 +1,8 @@
 package io.murmur.engine.stream;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Invocation;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ final class ClaimCommand {
             } else if (call.hasOption(at, "LASTID", 1)) {
                 lastId = EntryId.at(request, ++at);
             } else {
-                throw new MalformedBytes("Unrecognized XCLAIM option '" + request.text(at) + "'");
+                throw new CommandError("Unrecognized XCLAIM option '" + request.text(at) + "'");
             }
         }
         // The client's clock may differ, so an impossible time is no error.
@@ -95,7 +95,7 @@ final class ClaimCommand {
                 throw Invocation.syntaxError();
             }
             if (count > COUNT_MAX) {
-                throw new MalformedBytes("COUNT must be > 0");
+                throw new CommandError("COUNT must be > 0");
             }
         }
         Group group = Group.at(call, 1, 2, "");

@@ -2,8 +2,8 @@ package io.murmur.engine.stream;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.Element;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +44,7 @@ record EntryId(long millis, long sequence) {
         }
         EntryId before = parse(text.substring(1), 0);
         if (before.equals(MAX)) {
-            throw new MalformedBytes("invalid start ID for the interval");
+            throw new CommandError("invalid start ID for the interval");
         }
         return before.next();
     }
@@ -57,7 +57,7 @@ record EntryId(long millis, long sequence) {
         }
         EntryId behind = parse(text.substring(1), -1);
         if (behind.equals(MIN)) {
-            throw new MalformedBytes("invalid end ID for the interval");
+            throw new CommandError("invalid end ID for the interval");
         }
         return new EntryId(behind.millis - (behind.sequence == 0 ? 1 : 0), behind.sequence - 1);
     }
@@ -79,7 +79,7 @@ record EntryId(long millis, long sequence) {
     static EntryId parse(String text, long sequenceIfNone) {
         EntryId id = parseOrNull(text, sequenceIfNone);
         if (id == null) {
-            throw new MalformedBytes("Invalid stream ID specified as stream command argument");
+            throw new CommandError("Invalid stream ID specified as stream command argument");
         }
         return id;
     }

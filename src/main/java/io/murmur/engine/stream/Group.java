@@ -2,10 +2,10 @@ package io.murmur.engine.stream;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.engine.keyspace.CommandError;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Request;
 import java.util.List;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package io.murmur.engine.stream;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.Invocation;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -41,7 +41,7 @@ final class GroupCommands {
                     throw call.subcommandError();
                 }
                 if (read < ReadCount.UNKNOWN) {
-                    throw new MalformedBytes("value for ENTRIESREAD must be positive or -1");
+                    throw new CommandError("value for ENTRIESREAD must be positive or -1");
                 }
             }
             return new Options(makesStream, read);
@@ -51,7 +51,7 @@ final class GroupCommands {
     private static StoredStream existing(Invocation call) {
         StoredStream stream = StoredStream.at(call, 2);
         if (!stream.exists()) {
-            throw new MalformedBytes("The XGROUP subcommand requires the key to exist. Note that for CREATE you may"
+            throw new CommandError("The XGROUP subcommand requires the key to exist. Note that for CREATE you may"
                     + " want to use the MKSTREAM option to create an empty stream automatically.");
         }
         return stream;

@@ -2,12 +2,12 @@ package io.murmur.engine.stream;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ final class StoredStream {
     static StoredStream existingAt(Invocation call, int index) {
         StoredStream stream = at(call, index);
         if (!stream.exists()) {
-            throw new MalformedBytes("no such key");
+            throw new CommandError("no such key");
         }
         return stream;
     }

@@ -1,9 +1,9 @@
 package io.murmur.engine.stream;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.collection.Ranks;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Invocation;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -52,7 +52,7 @@ public final class StreamCommands {
         if (words < 2 || words % 2 != 0) {
             throw call.arityError();
         } else if (!choosesSequence && EntryId.MIN.equals(given)) {
-            throw new MalformedBytes("The ID specified in XADD must be greater than 0-0");
+            throw new CommandError("The ID specified in XADD must be greater than 0-0");
         }
         StoredStream stream = StoredStream.at(call, 1);
         if (!creates && !stream.exists()) {
@@ -74,7 +74,7 @@ public final class StreamCommands {
 
     private static EntryId nextId(EntryId last, @Nullable EntryId given, boolean choosesSequence, long nowMillis) {
         if (last.equals(EntryId.MAX)) {
-            throw new MalformedBytes("The stream has exhausted the last possible ID, unable to add more items");
+            throw new CommandError("The stream has exhausted the last possible ID, unable to add more items");
         } else if (given == null) {
             EntryId now = new EntryId(nowMillis, 0);
             return last.isBefore(now) ? now : last.next();
@@ -83,7 +83,7 @@ public final class StreamCommands {
                 ? new EntryId(last.millis(), last.sequence() + 1)
                 : given;
         if (!last.isBefore(id)) {
-            throw new MalformedBytes("The ID specified in XADD is equal or smaller than the target stream top item");
+            throw new CommandError("The ID specified in XADD is equal or smaller than the target stream top item");
         }
         return id;
     }
@@ -153,7 +153,7 @@ public final class StreamCommands {
             if (at + 1 < request.size() && request.is(at, "ENTRIESADDED")) {
                 added = request.number(at + 1);
                 if (added < 0) {
-                    throw new MalformedBytes("entries_added must be positive");
+                    throw new CommandError("entries_added must be positive");
                 }
             } else if (at + 1 < request.size() && request.is(at, "MAXDELETEDID")) {
                 deleted = EntryId.at(request, at + 1);
@@ -167,7 +167,7 @@ public final class StreamCommands {
         requireNotBefore(id, stream.deletedIdMax, "current max_deleted_entry_id");
         requireNotBefore(id, stream.entries.idAtEnd(false), "the target stream top item");
         if (added >= 0 && added < stream.entries.size()) {
-            throw new MalformedBytes("The entries_added specified in XSETID is smaller than the target stream length");
+            throw new CommandError("The entries_added specified in XSETID is smaller than the target stream length");
         }
         stream.lastId = id;
         stream.entriesAdded = added < 0 ? stream.entriesAdded : added;
@@ -178,7 +178,7 @@ public final class StreamCommands {
 
     private static void requireNotBefore(EntryId id, EntryId bound, String boundName) {
         if (id.isBefore(bound)) {
-            throw new MalformedBytes("The ID specified in XSETID is smaller than " + boundName);
+            throw new CommandError("The ID specified in XSETID is smaller than " + boundName);
         }
     }
 }

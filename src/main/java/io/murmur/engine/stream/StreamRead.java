@@ -1,12 +1,12 @@
 package io.murmur.engine.stream;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.collection.Answers;
 import io.murmur.engine.collection.Popping;
 import io.murmur.engine.keyspace.Blocked;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -39,10 +39,10 @@ final class StreamRead {
             at += takeOption(at);
         }
         if ((request.size() - keysAt) % 2 != 0) {
-            throw new MalformedBytes("Unbalanced '" + call.name() + "' list of streams: for each stream key an ID or '"
+            throw new CommandError("Unbalanced '" + call.name() + "' list of streams: for each stream key an ID or '"
                     + (isOfGroup ? '>' : '$') + "' must be specified.");
         } else if (isOfGroup && groupAt == 0) {
-            throw new MalformedBytes("Missing GROUP option for XREADGROUP");
+            throw new CommandError("Missing GROUP option for XREADGROUP");
         }
     }
 
@@ -72,7 +72,7 @@ final class StreamRead {
 
     private void requireGroup(String option) {
         if (!isOfGroup) {
-            throw new MalformedBytes(
+            throw new CommandError(
                     "The " + option + " option is only supported by XREADGROUP. You called XREAD instead.");
         }
     }
@@ -119,11 +119,11 @@ final class StreamRead {
     private EntryId idOf(int keyAt, int idAt) {
         StoredStream stream = isOfGroup ? group(keyAt).stream : StoredStream.at(call, keyAt);
         if (isOfGroup && request.is(idAt, "$")) {
-            throw new MalformedBytes("The $ ID is meaningless in the context of XREADGROUP: you want to read the"
+            throw new CommandError("The $ ID is meaningless in the context of XREADGROUP: you want to read the"
                     + " history of this consumer by specifying a proper ID, or use the > ID to get new messages."
                     + " The $ ID would just return an empty result set.");
         } else if (!isOfGroup && request.is(idAt, ">")) {
-            throw new MalformedBytes("The > ID can be specified only when calling XREADGROUP using the GROUP"
+            throw new CommandError("The > ID can be specified only when calling XREADGROUP using the GROUP"
                     + " <group> <consumer> option.");
         }
         return request.is(idAt, "$") ? stream.lastId : request.is(idAt, ">") ? UNDELIVERED : EntryId.at(request, idAt);

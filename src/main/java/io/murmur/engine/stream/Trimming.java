@@ -1,6 +1,6 @@
 package io.murmur.engine.stream;
 
-import io.murmur.bytes.MalformedBytes;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,7 @@ final class Trimming {
         } else if (!request.is(at, "MAXLEN") && !request.is(at, "MINID")) {
             return 0;
         } else if (hasThreshold()) {
-            throw new MalformedBytes("syntax error, MAXLEN and MINID options at the same time are not compatible");
+            throw new CommandError("syntax error, MAXLEN and MINID options at the same time are not compatible");
         }
         boolean hasSign = at + 2 < request.size() && (request.is(at + 1, "~") || request.is(at + 1, "="));
         isApproximate = hasSign && request.is(at + 1, "~");
@@ -41,7 +41,7 @@ final class Trimming {
 
     private static long notNegative(long number, String option) {
         if (number < 0) {
-            throw new MalformedBytes("The " + option + " argument must be >= 0.");
+            throw new CommandError("The " + option + " argument must be >= 0.");
         }
         return number;
     }
@@ -53,11 +53,11 @@ final class Trimming {
     /// Checks that the options go together.
     void check(boolean needsThreshold) {
         if (limit > 0 && !hasThreshold()) {
-            throw new MalformedBytes("syntax error, LIMIT cannot be used without specifying a trimming strategy");
+            throw new CommandError("syntax error, LIMIT cannot be used without specifying a trimming strategy");
         } else if (needsThreshold && !hasThreshold()) {
-            throw new MalformedBytes("syntax error, XTRIM must be called with a trimming strategy");
+            throw new CommandError("syntax error, XTRIM must be called with a trimming strategy");
         } else if (limit >= 0 && !isApproximate) {
-            throw new MalformedBytes("syntax error, LIMIT cannot be used without the special ~ option");
+            throw new CommandError("syntax error, LIMIT cannot be used without the special ~ option");
         }
     }
 

@@ -1,10 +1,10 @@
 package io.murmur.engine.text;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
@@ -56,11 +56,11 @@ final class CommonSubsequence {
             }
         }
         if (asksLength && asksPlaces) {
-            throw new MalformedBytes("If you want both the length and indexes, please just use IDX.");
+            throw new CommandError("If you want both the length and indexes, please just use IDX.");
         }
 
         if ((left.length + 1L) * (right.length + 1L) * Integer.BYTES > call.valueBytesMax()) {
-            throw new MalformedBytes("Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len");
+            throw new CommandError("Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len");
         }
         var common = new CommonSubsequence(left, right);
         if (asksPlaces) {
@@ -77,7 +77,7 @@ final class CommonSubsequence {
         Key key = call.key(index);
         Item item = call.keys().find(key);
         if (item != null && !item.content().isString()) {
-            throw new MalformedBytes("The specified keys must contain string values");
+            throw new CommandError("The specified keys must contain string values");
         }
         return (item == null ? Value.EMPTY : call.text(key, item)).bytes();
     }

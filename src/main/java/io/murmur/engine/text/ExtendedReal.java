@@ -1,6 +1,6 @@
 package io.murmur.engine.text;
 
-import io.murmur.bytes.MalformedBytes;
+import io.murmur.resp.CommandError;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
@@ -25,7 +25,7 @@ public record ExtendedReal(@Nullable BigDecimal exact) {
 
     /// Parses a number.
     ///
-    /// @throws MalformedBytes when it is none
+    /// @throws CommandError when it is none
     public static ExtendedReal parse(byte[] bytes) {
         return parse(bytes, "value is not a valid float");
     }
@@ -46,7 +46,7 @@ public record ExtendedReal(@Nullable BigDecimal exact) {
         } catch (NumberFormatException _) {
             // Refused below, like numbers that are too large or too small.
         }
-        throw new MalformedBytes(otherwise);
+        throw new CommandError(otherwise);
     }
 
     ExtendedReal plus(ExtendedReal other) {

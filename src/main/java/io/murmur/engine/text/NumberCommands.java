@@ -1,10 +1,10 @@
 package io.murmur.engine.text;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -28,7 +28,7 @@ public final class NumberCommands {
     private static Reply subtract(Invocation call) {
         long amount = call.request().number(2);
         if (amount == Long.MIN_VALUE) {
-            throw new MalformedBytes("decrement would overflow");
+            throw new CommandError("decrement would overflow");
         }
         return add(call, -amount);
     }
@@ -55,7 +55,7 @@ public final class NumberCommands {
     public static long sumOf(long number, long amount) {
         long sum = number + amount;
         if (((number ^ sum) & (amount ^ sum)) < 0) {
-            throw new MalformedBytes(OVERFLOW);
+            throw new CommandError(OVERFLOW);
         }
         return sum;
     }
@@ -64,7 +64,7 @@ public final class NumberCommands {
     public static byte[] sumOf(ExtendedReal number, ExtendedReal amount) {
         ExtendedReal sum = number.plus(amount);
         if (sum.isInfinite()) {
-            throw new MalformedBytes("increment would produce NaN or Infinity");
+            throw new CommandError("increment would produce NaN or Infinity");
         }
         return sum.toString().getBytes(StandardCharsets.US_ASCII);
     }

@@ -1,6 +1,5 @@
 package io.murmur.engine.text;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Expiry;
 import io.murmur.engine.keyspace.Invocation;
@@ -8,6 +7,7 @@ import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.StoredString;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -145,7 +145,7 @@ public final class TextCommands {
     private static Reply setRange(Invocation call) {
         long offset = call.request().number(2);
         if (offset < 0) {
-            throw new MalformedBytes("offset is out of range");
+            throw new CommandError("offset is out of range");
         }
         StoredString string = call.string(call.key(1));
         byte[] part = call.request().at(3);

@@ -1,6 +1,6 @@
 package io.murmur.server.redis.admin;
 
-import io.murmur.bytes.MalformedBytes;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -138,7 +138,7 @@ final class ClientCommands {
         } else if (request.is(at, "normal") || request.is(at, "pubsub")) {
             chosen.removeIf(session -> session.isSubscribed() != request.is(at, "pubsub"));
         } else {
-            throw new MalformedBytes("Unknown client type '" + request.text(at) + "'");
+            throw new CommandError("Unknown client type '" + request.text(at) + "'");
         }
     }
 

@@ -1,7 +1,7 @@
 package io.murmur.server.redis.admin;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.bytes.SlotHash;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -136,6 +136,6 @@ final class ClusterCommands {
         return cluster.current().snapshot().nodes().stream()
                 .filter(node -> node.shownId().equals(id))
                 .findFirst()
-                .orElseThrow(() -> new MalformedBytes("Unknown node " + id));
+                .orElseThrow(() -> new CommandError("Unknown node " + id));
     }
 }

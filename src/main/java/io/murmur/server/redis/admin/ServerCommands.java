@@ -3,6 +3,7 @@ package io.murmur.server.redis.admin;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.LookupTable;
 import io.murmur.pubsub.EventClasses;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.GlobPattern;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -82,7 +83,7 @@ final class ServerCommands {
         try {
             return EventClasses.parse(letters);
         } catch (MalformedBytes fault) {
-            throw new MalformedBytes(
+            throw new CommandError(
                     "CONFIG SET failed (possibly related to argument '" + EVENTS + "') - " + fault.getMessage());
         }
     }

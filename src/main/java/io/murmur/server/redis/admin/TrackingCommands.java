@@ -1,7 +1,7 @@
 package io.murmur.server.redis.admin;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -147,7 +147,7 @@ public final class TrackingCommands {
     private static void requireApart(Value prefix, List<Value> others, String kind) {
         for (Value other : others) {
             if (TrackingOptions.startsWith(prefix, other) || TrackingOptions.startsWith(other, prefix)) {
-                throw new MalformedBytes("Prefix '" + prefix + "' overlaps with " + kind + " prefix '" + other
+                throw new CommandError("Prefix '" + prefix + "' overlaps with " + kind + " prefix '" + other
                         + "'. Prefixes for a single client must not overlap.");
             }
         }
@@ -156,7 +156,7 @@ public final class TrackingCommands {
     private static void caching(Call call) {
         Reader reader = call.session().reader();
         if (reader == null) {
-            throw new MalformedBytes("CLIENT CACHING can be called only when the client is in tracking mode with OPTIN"
+            throw new CommandError("CLIENT CACHING can be called only when the client is in tracking mode with OPTIN"
                     + " or OPTOUT mode enabled");
         }
         Mode mode = reader.options().mode();
@@ -207,7 +207,7 @@ public final class TrackingCommands {
 
     private static void require(boolean holds, String error) {
         if (!holds) {
-            throw new MalformedBytes(error);
+            throw new CommandError(error);
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.murmur.server.redis.backup;
 
 import io.murmur.access.rules.User;
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceKind;
 import io.murmur.consensus.group.CutStep;
@@ -12,6 +11,7 @@ import io.murmur.engine.keys.ListingCommands;
 import io.murmur.engine.lock.LockCommands;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -141,7 +141,7 @@ public final class BackupCommands {
 
     private GroupQueries queries() {
         if (queries == null) {
-            throw new MalformedBytes("this node has no raft or paxos namespace");
+            throw new CommandError("this node has no raft or paxos namespace");
         }
         return queries;
     }
@@ -149,7 +149,7 @@ public final class BackupCommands {
     private GroupId group(String number) {
         GroupId group = new GroupId(Request.of(number).number(0, 0, Integer.MAX_VALUE));
         if (!queries().plan().replicas().containsKey(group)) {
-            throw new MalformedBytes("there is no group " + group);
+            throw new CommandError("there is no group " + group);
         }
         return group;
     }
@@ -168,7 +168,7 @@ public final class BackupCommands {
                 .toList();
         if (groups.stream()
                 .anyMatch(group -> queries().plan().namespaceOf(group).isPaxos())) {
-            throw new MalformedBytes("only the groups of raft namespaces have cuts");
+            throw new CommandError("only the groups of raft namespaces have cuts");
         }
         call.await(
                 GroupQueries.all(groups.stream()
@@ -186,11 +186,11 @@ public final class BackupCommands {
         Namespace namespace = supplies.namespaces().current().all().stream()
                 .filter(one -> one.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new MalformedBytes("there is no such namespace"));
+                .orElseThrow(() -> new CommandError("there is no such namespace"));
         KeyPage.Source source = switch (namespace.kind()) {
             case NamespaceKind.Leaderless _ -> leaderlessKeys(call, name);
             case NamespaceKind.Paxos _ -> new PaxosKeys(call, queries(), group(request.text(3)));
-            case NamespaceKind.Raft _ -> throw new MalformedBytes("a raft namespace must be read with KV.BACKUP CUT");
+            case NamespaceKind.Raft _ -> throw new CommandError("a raft namespace must be read with KV.BACKUP CUT");
         };
         new KeyPage(call, source, request.number(6, 1, READS_AT_ONCE_MAX))
                 .answer(server.cluster().databases(), request.number(4));
@@ -207,7 +207,7 @@ public final class BackupCommands {
     private void fences(Call call) {
         Request request = call.request();
         if (!isPaxos(call)) {
-            throw new MalformedBytes("a raft namespace must be read with KV.BACKUP CUT");
+            throw new CommandError("a raft namespace must be read with KV.BACKUP CUT");
         }
         byte[] name = Value.of(FenceListing.COMMAND).bytes();
         askAboutTokens(call, request.size() > 3 ? Request.ofBytes(name, request.at(3)) : Request.ofBytes(name));
@@ -216,7 +216,7 @@ public final class BackupCommands {
     /// Handles `TOKEN group`, which returns the last fencing token of a Raft group.
     private void token(Call call) {
         if (isPaxos(call)) {
-            throw new MalformedBytes("the tokens of a paxos namespace are read with its fences");
+            throw new CommandError("the tokens of a paxos namespace are read with its fences");
         }
         askAboutTokens(call, Request.of(LockCommands.RAISE_TOKEN, "0"));
     }
@@ -225,7 +225,7 @@ public final class BackupCommands {
     private void raise(Call call) {
         long token = call.request().number(3);
         if (token < 1 || token > LockCommands.TOKEN_MAX) {
-            throw new MalformedBytes("a fencing token is an integer from 1 to " + LockCommands.TOKEN_MAX);
+            throw new CommandError("a fencing token is an integer from 1 to " + LockCommands.TOKEN_MAX);
         }
         askAboutTokens(call, Request.of(LockCommands.RAISE_TOKEN, Long.toString(token)));
     }

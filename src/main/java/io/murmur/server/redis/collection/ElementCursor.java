@@ -1,8 +1,8 @@
 package io.murmur.server.redis.collection;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.bytes.XxHash64;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 
 /// Encodes and decodes the cursors of `SSCAN`, `HSCAN` and `ZSCAN` on leaderless keys.
 ///
@@ -31,13 +31,13 @@ final class ElementCursor {
 
     /// Returns the position that a client's cursor stands for.
     ///
-    /// @throws MalformedBytes if the cursor is not an unsigned 64-bit number
+    /// @throws CommandError if the cursor is not an unsigned 64-bit number
     static long parse(String text) {
         try {
             long bits = Long.parseUnsignedLong(text);
             return bits >>> PLACE_BITS == MARK >>> PLACE_BITS ? bits ^ MARK : bits >>> (Long.SIZE - PLACE_BITS);
         } catch (NumberFormatException _) {
-            throw new MalformedBytes("invalid cursor");
+            throw new CommandError("invalid cursor");
         }
     }
 }

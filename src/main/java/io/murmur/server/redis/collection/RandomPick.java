@@ -1,8 +1,8 @@
 package io.murmur.server.redis.collection;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -86,7 +86,7 @@ public record RandomPick(boolean isSingle, int count, boolean withHeld) {
             Value value = next.getValue().value();
             bytes += next.getKey().length() + (long) (withHeld && value != null ? value.length() : 0);
             if (bytes > REPEATED_BYTES_MAX) {
-                throw new MalformedBytes(
+                throw new CommandError(
                 "the reply would be larger than " + REPEATED_BYTES_MAX + " bytes; ask for fewer elements");
             }
             picked.add(next);

@@ -1,10 +1,10 @@
 package io.murmur.server.redis.collection;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
@@ -55,10 +55,10 @@ final class SetAlgebra {
         Request request = call.request();
         long keys = request.number(1, NO_KEYS);
         if (keys <= 0) {
-            throw new MalformedBytes(NO_KEYS);
+            throw new CommandError(NO_KEYS);
         }
         if (keys > request.size() - 2) {
-            throw new MalformedBytes("Number of keys can't be greater than number of args");
+            throw new CommandError("Number of keys can't be greater than number of args");
         }
         int end = (int) keys + 2;
         long limit = limitAt(request, end);
@@ -78,7 +78,7 @@ final class SetAlgebra {
         }
         long limit = request.number(at + 1, BAD_LIMIT);
         if (limit < 0) {
-            throw new MalformedBytes(BAD_LIMIT);
+            throw new CommandError(BAD_LIMIT);
         }
         return limit;
     }

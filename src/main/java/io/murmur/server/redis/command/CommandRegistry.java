@@ -4,6 +4,7 @@ import io.murmur.access.Audit;
 import io.murmur.access.rules.Refusal;
 import io.murmur.access.rules.User;
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandState;
 import io.murmur.resp.CommandTable;
@@ -238,8 +239,8 @@ public final class CommandRegistry {
         }
         try {
             return elsewhere.entryOf(facts, request, session);
-        } catch (MalformedBytes fault) {
-            return refusal(facts.shownName(), Reply.error(String.valueOf(fault.getMessage())));
+        } catch (CommandError | MalformedBytes error) {
+            return refusal(facts.shownName(), Reply.error(String.valueOf(error.getMessage())));
         }
     }
 
@@ -264,8 +265,8 @@ public final class CommandRegistry {
             UserUsage usage = session.usage();
             refusal = refusal(session, user, facts, request);
             refusal = refusal == null && usage != null ? usage.refusal() : refusal;
-        } catch (MalformedBytes fault) {
-            refusal = Reply.error(String.valueOf(fault.getMessage()));
+        } catch (CommandError | MalformedBytes error) {
+            refusal = Reply.error(String.valueOf(error.getMessage()));
         }
         return refusal == null ? entry : refusal(facts.shownName(), refusal);
     }

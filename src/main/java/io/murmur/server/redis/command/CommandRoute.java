@@ -20,6 +20,6 @@ public interface CommandRoute {
     /// for it.
     ///
     /// @param request a request with a valid number of arguments
-    /// @throws io.murmur.bytes.MalformedBytes if a key of the request is invalid
+    /// @throws io.murmur.resp.CommandError if a key of the request is invalid
     CommandRegistry.@Nullable Entry entryOf(CommandFacts facts, Request request, Session session);
 }

@@ -8,6 +8,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.LatencyBreakdown;
 import io.murmur.machine.trace.Span;
 import io.murmur.machine.trace.Stage;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -178,8 +179,10 @@ final class PendingCommand implements Call {
     void run(Runnable part) {
         try {
             part.run();
-        } catch (MalformedBytes fault) {
-            answerFault(Reply.error(String.valueOf(fault.getMessage())));
+        } catch (CommandError error) {
+            answerFault(error.reply());
+        } catch (MalformedBytes malformed) {
+            answerFault(Reply.error(String.valueOf(malformed.getMessage())));
         } catch (RejectedExecutionException full) {
             answerFault(new Reply.Failure("OVERLOADED", String.valueOf(full.getMessage())));
         } catch (RuntimeException fault) {

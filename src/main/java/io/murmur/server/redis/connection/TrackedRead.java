@@ -1,7 +1,7 @@
 package io.murmur.server.redis.connection;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.session.Session;
@@ -52,7 +52,7 @@ record TrackedRead(Reader reader, List<Watch> watches) {
         if (facts.flags().contains("readonly") || facts.group().equals("scripting")) {
             try {
                 facts.keys().in(request).forEach(at -> names.add(Value.ofOwned(request.at(at))));
-            } catch (MalformedBytes _) {
+            } catch (CommandError _) {
                 // The command will be rejected for the same reason.
             }
         }

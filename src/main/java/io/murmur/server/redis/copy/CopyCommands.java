@@ -1,11 +1,11 @@
 package io.murmur.server.redis.copy;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.machine.Key;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -59,7 +59,7 @@ public final class CopyCommands {
         CopyOptions options = options(call);
         Key to = arguments.key(call, 2, options.database());
         if (from.equals(to)) {
-            throw new MalformedBytes("source and destination objects are the same");
+            throw new CommandError("source and destination objects are the same");
         }
         read(call, from, source -> {
             KeyContent carried = KeyContent.of(from, source, supplies);
@@ -107,7 +107,7 @@ public final class CopyCommands {
     private int databaseAt(Request request, int at) {
         long database = request.number(at);
         if (database < 0 || database >= cluster.databases()) {
-            throw new MalformedBytes("DB index is out of range");
+            throw new CommandError("DB index is out of range");
         }
         return (int) database;
     }
@@ -116,11 +116,11 @@ public final class CopyCommands {
     /// from the old key. A concurrent write to the old key survives.
     private void move(Call call) {
         if (cluster.mode() == ServerMode.CLUSTER) {
-            throw new MalformedBytes("MOVE is not allowed in cluster mode");
+            throw new CommandError("MOVE is not allowed in cluster mode");
         }
         int database = databaseAt(call.request(), 2);
         if (database == call.session().database()) {
-            throw new MalformedBytes("source and destination objects are the same");
+            throw new CommandError("source and destination objects are the same");
         }
         Key from = arguments.key(call, 1);
         Key to = arguments.key(call, 1, database);

@@ -1,8 +1,8 @@
 package io.murmur.server.redis.data;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
 import java.util.Locale;
@@ -15,14 +15,14 @@ public record Arguments(int keyBytesMax) {
 
     /// Returns the key at argument `index`, in the database that the connection has selected.
     ///
-    /// @throws MalformedBytes if the key is too long or begins with reserved bytes
+    /// @throws CommandError if the key is too long or begins with reserved bytes
     public Key key(Call call, int index) {
         return key(call, index, call.session().database());
     }
 
     /// Returns the key at argument `index`, in the given database.
     ///
-    /// @throws MalformedBytes if the key is too long or begins with reserved bytes
+    /// @throws CommandError if the key is too long or begins with reserved bytes
     public Key key(Call call, int index, int database) {
         return key(call.request(), index, database);
     }
@@ -31,11 +31,11 @@ public record Arguments(int keyBytesMax) {
     public Key key(Request request, int index, int database) {
         byte[] bytes = request.at(index);
         if (bytes.length > keyBytesMax) {
-            throw new MalformedBytes(
+            throw new CommandError(
                     "a key of " + bytes.length + " bytes is too large, at most " + keyBytesMax + " are allowed");
         }
         if (Key.isReserved(bytes)) {
-            throw new MalformedBytes("a key cannot begin with the bytes that mark the keys of numbered databases");
+            throw new CommandError("a key cannot begin with the bytes that mark the keys of numbered databases");
         }
         return Key.in(database, bytes);
     }
@@ -46,14 +46,14 @@ public record Arguments(int keyBytesMax) {
     }
 
     /// Returns the error for unknown or contradictory options.
-    public static MalformedBytes syntaxError() {
-        return new MalformedBytes("syntax error");
+    public static CommandError syntaxError() {
+        return new CommandError("syntax error");
     }
 
     /// Returns the error for a wrong number of arguments.
-    public static MalformedBytes wrongNumber(Request request) {
+    public static CommandError wrongNumber(Request request) {
         String command = request.text(0).toLowerCase(Locale.ROOT);
-        return new MalformedBytes("wrong number of arguments for '" + command + "' command");
+        return new CommandError("wrong number of arguments for '" + command + "' command");
     }
 
     /// Parses the `COUNT` option of `SCAN` and similar commands.

@@ -1,8 +1,8 @@
 package io.murmur.server.redis.data;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.bits.BitRange;
 import io.murmur.engine.bits.Bits;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -39,10 +39,10 @@ final class BitCommands {
             if (place >= 0 && place <= PLACE_MAX) {
                 return place;
             }
-        } catch (MalformedBytes _) {
+        } catch (CommandError _) {
             // Redis uses the same error message for an offset that is not a number and for one that is out of range.
         }
-        throw new MalformedBytes("bit offset is not an integer or out of range");
+        throw new CommandError("bit offset is not an integer or out of range");
     }
 
     private void count(Call call) {
@@ -61,7 +61,7 @@ final class BitCommands {
         Request request = call.request();
         long bit = request.number(2);
         if (bit != 0 && bit != 1) {
-            throw new MalformedBytes("The bit argument must be 1 or 0.");
+            throw new CommandError("The bit argument must be 1 or 0.");
         }
         BitRange range = BitRange.ofSearch(request);
         supplies.readValue(call, value -> {

@@ -1,6 +1,5 @@
 package io.murmur.server.redis.data;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.leaderless.operation.message.AttemptCount;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
@@ -12,6 +11,7 @@ import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ShownClusterCache;
@@ -161,7 +161,7 @@ final class ContextCommands {
             try {
                 return OperationId.parse(text);
             } catch (IllegalArgumentException _) {
-                throw new MalformedBytes("an operation id has 32 hexadecimal digits: 16 random digits that identify the"
+                throw new CommandError("an operation id has 32 hexadecimal digits: 16 random digits that identify the"
                 + " client, 11 for its clock in milliseconds, and 5 for a counter");
             }
         }

@@ -1,8 +1,8 @@
 package io.murmur.server.redis.data;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.type.counter.CounterAdd;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;
 
@@ -31,7 +31,7 @@ final class CounterCommands {
     void decrementBy(Call call) {
         long amount = call.request().number(2);
         if (amount == Long.MIN_VALUE) {
-            throw new MalformedBytes("decrement would overflow");
+            throw new CommandError("decrement would overflow");
         }
         add(call, -amount);
     }

@@ -1,7 +1,7 @@
 package io.murmur.server.redis.data;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.leaderless.value.change.Lifetime;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ClusterView;
 import java.util.Locale;
@@ -71,7 +71,7 @@ public record ExpiryOptions(ClusterView cluster) {
     /// Parses the expiry time at argument `index`, and returns it in milliseconds since 1970. The result may be in
     /// the past, or even negative.
     ///
-    /// @throws MalformedBytes if the argument is not a number or is out of range
+    /// @throws CommandError if the argument is not a number or is out of range
     long at(Request request, int index, Unit unit) {
         long number = request.number(index);
         long from = unit.isFromNow ? countedFrom() : 0;
@@ -90,7 +90,7 @@ public record ExpiryOptions(ClusterView cluster) {
         return Math.max(Lifetime.PLAIN + 1, at(request, index, unit));
     }
 
-    private static MalformedBytes invalid(Request request) {
-        return new MalformedBytes("invalid expire time in '" + request.text(0).toLowerCase(Locale.ROOT) + "' command");
+    private static CommandError invalid(Request request) {
+        return new CommandError("invalid expire time in '" + request.text(0).toLowerCase(Locale.ROOT) + "' command");
     }
 }

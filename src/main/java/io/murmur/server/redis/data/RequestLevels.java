@@ -1,9 +1,9 @@
 package io.murmur.server.redis.data;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.machine.Key;
+import io.murmur.resp.CommandError;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 
 /// Validates the read quorum (R) or write quorum (W) that a client chooses for one request on a leaderless key. A
@@ -17,13 +17,13 @@ record RequestLevels(NamespaceSource namespaces, ShownClusterCache cluster) {
 
     /// Validates a read quorum. A read that does not overlap with every write quorum may miss acknowledged writes.
     ///
-    /// @throws MalformedBytes if the quorums do not overlap, `readQuorum` is below that of the namespace, and
+    /// @throws CommandError if the quorums do not overlap, `readQuorum` is below that of the namespace, and
     ///     `isWeak` is false
     void requireMeeting(Key key, int readQuorum, boolean isWeak) {
         Namespace namespace = namespaces.of(key);
         boolean meets = readQuorum + namespace.writeQuorum() > max();
         if (!meets && readQuorum < namespace.readQuorum() && !isWeak) {
-            throw new MalformedBytes("R " + readQuorum + " with write-quorum " + namespace.writeQuorum() + " of "
+            throw new CommandError("R " + readQuorum + " with write-quorum " + namespace.writeQuorum() + " of "
                     + max() + " replicas may miss acknowledged writes; add WEAK after it to accept that");
         }
     }
@@ -32,13 +32,13 @@ record RequestLevels(NamespaceSource namespaces, ShownClusterCache cluster) {
     /// not overlap with every other write quorum, the write may fail to supersede earlier writes, and later writes
     /// may fail to supersede it.
     ///
-    /// @throws MalformedBytes if the quorums do not overlap, `writeQuorum` is below that of the namespace, and
+    /// @throws CommandError if the quorums do not overlap, `writeQuorum` is below that of the namespace, and
     ///     `isWeak` is false
     void requireSuperseding(Key key, int writeQuorum, boolean isWeak) {
         Namespace namespace = namespaces.of(key);
         boolean meets = writeQuorum + Math.min(namespace.readQuorum(), namespace.writeQuorum()) > max();
         if (!meets && writeQuorum < namespace.writeQuorum() && !isWeak) {
-            throw new MalformedBytes("W " + writeQuorum + " with read-quorum " + namespace.readQuorum()
+            throw new CommandError("W " + writeQuorum + " with read-quorum " + namespace.readQuorum()
                     + " and write-quorum " + namespace.writeQuorum() + " of " + max()
                     + " replicas may be missed by later reads and writes; add WEAK to accept that");
         }

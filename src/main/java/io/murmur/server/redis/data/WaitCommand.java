@@ -1,9 +1,9 @@
 package io.murmur.server.redis.data;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.machine.dialogue.Quorums;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.causal.WrittenEvents;
 import io.murmur.server.redis.cluster.ShownClusterCache;
@@ -60,7 +60,7 @@ final class WaitCommand {
         int replicas = 1 + call.request().number(at, 0, Integer.MAX_VALUE - 1);
         long given = call.request().number(at + 1, "timeout is not an integer or out of range");
         if (given < 0 || given > Integer.MAX_VALUE) {
-            throw new MalformedBytes(given < 0 ? "timeout is negative" : "timeout is out of range");
+            throw new CommandError(given < 0 ? "timeout is negative" : "timeout is out of range");
         }
         int timeout = (int) given;
         int waitMillis = timeout == 0 ? Integer.MAX_VALUE : timeout;

@@ -1,6 +1,5 @@
 package io.murmur.server.redis.data;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -8,6 +7,7 @@ import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -121,7 +121,7 @@ final class WriteCommands {
     void mset(Call call) {
         Request request = call.request();
         if (request.size() % 2 == 0) {
-            throw new MalformedBytes("wrong number of arguments for 'mset' command");
+            throw new CommandError("wrong number of arguments for 'mset' command");
         }
         ClientOperation[] writes = new ClientOperation[request.size() / 2];
         for (int i = 0; i < writes.length; i++) {

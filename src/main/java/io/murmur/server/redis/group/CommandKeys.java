@@ -1,6 +1,6 @@
 package io.murmur.server.redis.group;
 
-import io.murmur.bytes.MalformedBytes;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Request;
 import java.util.List;
@@ -15,7 +15,7 @@ final class CommandKeys {
         try {
             // The command table lists shard channels as keys, but they belong to no namespace.
             return facts.group().equals("pubsub") ? List.of() : facts.keys().in(request);
-        } catch (MalformedBytes wrongKeyCount) {
+        } catch (CommandError wrongKeyCount) {
             // The command reports a more precise error when it executes.
             return List.of();
         }

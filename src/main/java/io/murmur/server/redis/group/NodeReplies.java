@@ -4,6 +4,7 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.machine.trace.Span;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -89,8 +90,10 @@ final class NodeReplies implements Call {
     private void run(Runnable step) {
         try {
             step.run();
-        } catch (MalformedBytes fault) {
-            answer(Reply.error(String.valueOf(fault.getMessage())));
+        } catch (CommandError error) {
+            answer(error.reply());
+        } catch (MalformedBytes malformed) {
+            answer(Reply.error(String.valueOf(malformed.getMessage())));
         } catch (RejectedExecutionException full) {
             answer(new Reply.Failure("OVERLOADED", String.valueOf(full.getMessage())));
         }

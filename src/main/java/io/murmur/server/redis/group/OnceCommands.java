@@ -2,9 +2,9 @@ package io.murmur.server.redis.group;
 
 import io.murmur.access.rules.User;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.Sequenced;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -107,7 +107,7 @@ final class OnceCommands {
         }
         try {
             var _ = numberOf(request);
-        } catch (MalformedBytes _) {
+        } catch (CommandError _) {
             return Reply.error(BAD_NUMBER);
         }
         return hasSequences.getAsBoolean() ? null : NOT_YET;
@@ -120,7 +120,7 @@ final class OnceCommands {
         }
         long number = request.number(COMMAND_AT + 1);
         if (number < 1) {
-            throw new MalformedBytes(BAD_NUMBER);
+            throw new CommandError(BAD_NUMBER);
         }
         return number;
     }

@@ -1,7 +1,7 @@
 package io.murmur.server.redis.keyspace;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.bytes.SlotHash;
+import io.murmur.resp.CommandError;
 import io.murmur.server.redis.cluster.SlotShare;
 import org.jspecify.annotations.Nullable;
 
@@ -53,13 +53,13 @@ record ScanCursor(@Nullable SlotShare share, int slot, long hash) {
 
     /// Parses the cursor that a client has sent.
     ///
-    /// @throws MalformedBytes if the text is not an unsigned 64-bit number
+    /// @throws CommandError if the text is not an unsigned 64-bit number
     static ScanCursor parse(String text) {
         long bits;
         try {
             bits = Long.parseUnsignedLong(text);
         } catch (NumberFormatException _) {
-            throw new MalformedBytes("invalid cursor");
+            throw new CommandError("invalid cursor");
         }
         if (bits == 0) {
             return START;

@@ -1,10 +1,10 @@
 package io.murmur.server.redis.pubsub;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Value;
 import io.murmur.pubsub.Broker;
 import io.murmur.pubsub.Subscriber;
 import io.murmur.pubsub.Topic;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.GlobPattern;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -132,7 +132,7 @@ public final class PubSubCommands {
 
     private byte[] name(Request request, int at) {
         if (request.at(at).length > nameBytesMax) {
-            throw new MalformedBytes("a channel or pattern may have " + nameBytesMax + " bytes at most");
+            throw new CommandError("a channel or pattern may have " + nameBytesMax + " bytes at most");
         }
         return request.at(at);
     }

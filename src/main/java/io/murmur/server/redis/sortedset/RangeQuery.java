@@ -1,6 +1,6 @@
 package io.murmur.server.redis.sortedset;
 
-import io.murmur.bytes.MalformedBytes;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.data.Arguments;
 import java.util.ArrayList;
@@ -27,11 +27,11 @@ record RangeQuery(@Nullable RankedRange range, long start, long stop, Options op
             throw Arguments.syntaxError();
         }
         if (options.isLimited && !options.byScore && !options.byMember) {
-            throw new MalformedBytes(
+            throw new CommandError(
                     "syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX");
         }
         if (options.withScores && options.byMember) {
-            throw new MalformedBytes("syntax error, WITHSCORES not supported in combination with BYLEX");
+            throw new CommandError("syntax error, WITHSCORES not supported in combination with BYLEX");
         }
         return options.byScore
                 ? scores(request, options)

@@ -1,7 +1,7 @@
 package io.murmur.server.redis.sortedset;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Reals;
 import io.murmur.resp.Request;
 import java.util.Arrays;
@@ -69,7 +69,7 @@ sealed interface RankedRange {
                 return new Edge(kind == '-' ? -1 : 1, Value.EMPTY, true);
             }
             if (kind != '[' && kind != '(') {
-                throw new MalformedBytes("min or max not valid string range item");
+                throw new CommandError("min or max not valid string range item");
             }
             return new Edge(0, Value.ofOwned(Arrays.copyOfRange(text, 1, text.length)), kind == '(');
         }

@@ -1,11 +1,11 @@
 package io.murmur.server.redis.trace;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.machine.Key;
 import io.murmur.machine.trace.Activity;
 import io.murmur.machine.trace.LatencyBreakdown;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Request;
 import java.util.Arrays;
@@ -87,7 +87,7 @@ public final class CommandSampler {
         int at = facts.keys().first();
         try {
             at = at > 0 ? at : facts.keys().in(request).stream().findFirst().orElse(0);
-        } catch (MalformedBytes _) {
+        } catch (CommandError _) {
             // The keys cannot be parsed. The client has already received an error for this.
             return null;
         }

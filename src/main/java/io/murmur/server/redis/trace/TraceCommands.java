@@ -1,6 +1,6 @@
 package io.murmur.server.redis.trace;
 
-import io.murmur.bytes.MalformedBytes;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -71,12 +71,12 @@ public final class TraceCommands {
     private void slowest(Call call) {
         Request request = call.request();
         if (request.size() > 3) {
-            throw new MalformedBytes(
+            throw new CommandError(
                     "unknown subcommand or wrong number of arguments for '" + request.text(1) + "'. Try SLOWLOG HELP.");
         }
         long count = request.size() > 2 ? request.number(2, BAD_COUNT) : SHOWN_USUALLY;
         if (count < -1) {
-            throw new MalformedBytes(BAD_COUNT);
+            throw new CommandError(BAD_COUNT);
         }
         List<Reply> entries = new ArrayList<>();
         for (SlowLog.Entry entry :

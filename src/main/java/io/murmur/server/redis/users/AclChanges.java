@@ -3,7 +3,7 @@ package io.murmur.server.redis.users;
 import io.murmur.access.Store;
 import io.murmur.access.Users;
 import io.murmur.access.rules.User;
-import io.murmur.bytes.MalformedBytes;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -65,7 +65,7 @@ final class AclChanges {
         List<String> words = new ArrayList<>();
         for (int i = from; i < request.size(); i++) {
             if (!Arrays.equals(request.text(i).getBytes(StandardCharsets.UTF_8), request.at(i))) {
-                throw new MalformedBytes("User names, rules and passwords must be valid UTF-8");
+                throw new CommandError("User names, rules and passwords must be valid UTF-8");
             }
             words.add(request.text(i));
         }
@@ -85,7 +85,7 @@ final class AclChanges {
     void delete(Call call) {
         List<String> names = wordsFrom(call.request(), 2);
         if (names.contains(User.DEFAULT)) {
-            throw new MalformedBytes("The 'default' user cannot be removed");
+            throw new CommandError("The 'default' user cannot be removed");
         }
         carryOut(call, "ACL DELUSER " + String.join(" ", names), () -> {
             int deleted = 0;

@@ -4,7 +4,7 @@ import io.murmur.access.Audit;
 import io.murmur.access.Users;
 import io.murmur.access.rules.Refusal;
 import io.murmur.access.rules.User;
-import io.murmur.bytes.MalformedBytes;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Replies;
@@ -76,7 +76,7 @@ final class AclQueries {
             CommandFacts subcommand = table.findSubcommand(request);
             CommandFacts facts = subcommand == null ? table.find(request.at(0)) : subcommand;
             if (facts == null) {
-                throw new MalformedBytes("Command '" + request.text(0) + "' not found");
+                throw new CommandError("Command '" + request.text(0) + "' not found");
             }
             int wrappedAt = switch (facts.name()) {
                 case "KV.DELAYS" -> 1;
@@ -85,7 +85,7 @@ final class AclQueries {
                 default -> 0;
             };
             if (!facts.accepts(request.size()) || wrappedAt >= request.size()) {
-                throw new MalformedBytes("wrong number of arguments for '" + facts.shownName() + "' command");
+                throw new CommandError("wrong number of arguments for '" + facts.shownName() + "' command");
             }
             Refusal refusal = user.refusal(facts, request);
             if (refusal != null || wrappedAt == 0) {
@@ -94,14 +94,14 @@ final class AclQueries {
             isFenced = facts.name().equals("KV.FENCE");
             request = request.from(wrappedAt);
         }
-        throw new MalformedBytes("KV.DELAYS, KV.ONCE and KV.FENCE can each wrap a command only once");
+        throw new CommandError("KV.DELAYS, KV.ONCE and KV.FENCE can each wrap a command only once");
     }
 
     void generatePassword(Call call) {
         Request request = call.request();
         long bits = request.size() == 2 ? PASSWORD_BITS : request.number(2);
         if (request.size() > 3 || bits < 1 || bits > PASSWORD_BITS_MAX) {
-            throw new MalformedBytes("ACL GENPASS argument must be the number of bits for the output password,"
+            throw new CommandError("ACL GENPASS argument must be the number of bits for the output password,"
                     + " a positive number up to " + PASSWORD_BITS_MAX);
         }
         byte[] bytes = new byte[PASSWORD_BITS_MAX / Byte.SIZE];
@@ -147,7 +147,7 @@ final class AclQueries {
     void log(Call call) {
         Request request = call.request();
         if (request.size() > 3) {
-            throw new MalformedBytes("wrong number of arguments for 'acl|log' command");
+            throw new CommandError("wrong number of arguments for 'acl|log' command");
         }
         if (request.size() == 3 && request.is(2, "RESET")) {
             log.clear();

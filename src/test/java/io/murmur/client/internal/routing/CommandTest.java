@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Key;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.CommandFacts;
 import java.io.IOException;
 import java.io.InputStream;
@@ -83,7 +83,7 @@ final class CommandTest {
             List<Integer> positions = row.keys().in(io.murmur.resp.Request.of(words.toArray(String[]::new)));
             assertEquals(positions.stream().map(words::get).toList(), found, words::toString);
             return true;
-        } catch (MalformedBytes _) {
+        } catch (CommandError _) {
             return false;
         }
     }

@@ -3,9 +3,9 @@ package io.murmur.server.redis.collection;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.bytes.XxHash64;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -48,7 +48,7 @@ class ElementCursorTest {
 
     @Test
     void refusesCursorsThatAreNo64BitNumbers() {
-        assertThrows(MalformedBytes.class, () -> ElementCursor.parse("-1"));
-        assertThrows(MalformedBytes.class, () -> ElementCursor.parse("99999999999999999999"));
+        assertThrows(CommandError.class, () -> ElementCursor.parse("-1"));
+        assertThrows(CommandError.class, () -> ElementCursor.parse("99999999999999999999"));
     }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.bytes.MalformedBytes;
+import io.murmur.resp.CommandError;
 import io.murmur.server.redis.cluster.SlotShare;
 import java.util.List;
 import java.util.Random;
@@ -98,7 +98,7 @@ class ScanCursorTest {
     @Test
     void refusesCursorsThatAreNo64BitNumbers() {
         for (String text : new String[] {"-1", "99999999999999999999", "", "x"}) {
-            assertThrows(MalformedBytes.class, () -> ScanCursor.parse(text));
+            assertThrows(CommandError.class, () -> ScanCursor.parse(text));
         }
     }
 }

@@ -12,6 +12,7 @@ import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Reals;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -71,7 +72,7 @@ class ScoreTest {
                 "NaN",
                 "1e99999999999",
                 "9".repeat(401))) {
-            var fault = assertThrows(MalformedBytes.class, () -> parse(text), text);
+            var fault = assertThrows(CommandError.class, () -> parse(text), text);
             assertEquals("no score", fault.getMessage());
         }
     }
