@@ -211,7 +211,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Started as a program only: load-tests/fuzz. -->
+      <!-- Started as a program only: load-tests/run fuzz. -->
       <groupId>com.code-intelligence</groupId>
       <artifactId>jazzer</artifactId>
       <version>${jazzer.version}</version>
@@ -224,7 +224,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- The charts of the dashboard, and of the report of load-tests/all. -->
+      <!-- The charts of the dashboard, and of the report of load-tests/run full-report. -->
       <groupId>org.webjars.npm</groupId>
       <artifactId>uplot</artifactId>
       <version>${uplot.version}</version>

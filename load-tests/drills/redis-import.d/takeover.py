@@ -304,7 +304,7 @@ def round_trip(stack, work, options):
 
 
 def main():
-    parser = argparse.ArgumentParser(prog="load-tests/import", description=__doc__)
+    parser = argparse.ArgumentParser(prog="load-tests/run redis-import", description=__doc__)
     parser.add_argument("--keys", type=int, default=1_000_000, help="default: a million")
     parser.add_argument("--rate", type=int, default=2_000, help="writes per second; default: 2,000")
     parser.add_argument("--cluster", action="store_true", help="three primaries of Redis Cluster 7 or later")

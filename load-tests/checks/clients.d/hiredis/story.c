@@ -1,4 +1,4 @@
-/* The story of load-tests/clients, told by hiredis. Arguments: a prefix for its keys, and the addresses of all nodes. */
+/* The story of load-tests/run clients, told by hiredis. Arguments: a prefix for its keys, and the addresses of all nodes. */
 
 #include <hiredis/hiredis.h>
 #include <stdarg.h>

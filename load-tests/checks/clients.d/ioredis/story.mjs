@@ -1,4 +1,4 @@
-// The story of load-tests/clients, told by ioredis. Arguments: a prefix for its keys, and the address of one node.
+// The story of load-tests/run clients, told by ioredis. Arguments: a prefix for its keys, and the address of one node.
 
 import assert from "node:assert/strict";
 import { createRequire } from "node:module";

@@ -1,4 +1,4 @@
-// The story of load-tests/clients, told by node-redis. Arguments: a prefix for its keys, and the addresses of nodes.
+// The story of load-tests/run clients, told by node-redis. Arguments: a prefix for its keys, and the addresses of nodes.
 
 import assert from "node:assert/strict";
 import { createRequire } from "node:module";

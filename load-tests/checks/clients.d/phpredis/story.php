@@ -1,5 +1,5 @@
 <?php
-// The story of load-tests/clients, told by phpredis. Arguments: a prefix for its keys, and the addresses of nodes.
+// The story of load-tests/run clients, told by phpredis. Arguments: a prefix for its keys, and the addresses of nodes.
 
 const KEYS = 300;
 $prefix = $argv[1];

@@ -1,4 +1,4 @@
-"""The story of load-tests/clients, told by redis-py. Arguments: a prefix for its keys, and the addresses of nodes."""
+"""The story of load-tests/run clients, told by redis-py. Arguments: a prefix for its keys, and the addresses of nodes."""
 
 import sys
 

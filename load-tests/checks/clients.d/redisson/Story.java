@@ -18,7 +18,7 @@ import org.redisson.client.RedisException;
 import org.redisson.client.codec.StringCodec;
 import org.redisson.config.Config;
 
-/// The story of load-tests/clients, told by Redisson. Arguments: a prefix for its keys, and the addresses of nodes.
+/// The story of load-tests/run clients, told by Redisson. Arguments: a prefix for its keys, and the addresses of nodes.
 ///
 /// Its locks, semaphores, rate limiters and `expire` are Lua scripts, which need a raft namespace. What is here does
 /// without: `set` with a duration, and `getAndExpire`.

@@ -24,7 +24,7 @@ import org.springframework.session.Session;
 import org.springframework.session.SessionRepository;
 import org.springframework.session.data.redis.RedisSessionRepository;
 
-/// The story of load-tests/clients, told by Spring Data Redis and Spring Session. Arguments: a prefix for its keys, and
+/// The story of load-tests/run clients, told by Spring Data Redis and Spring Session. Arguments: a prefix for its keys, and
 /// the addresses of nodes.
 final class Story {
 

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 /// The command line of the absence test. Exit code 0: all guarantees were kept; 1: some were not; 2: wrong
 /// options.
 @Command(
-        name = "load-tests/absence",
+        name = "load-tests/run node-catch-up",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
@@ -72,7 +72,7 @@ public final class AbsenceTest implements Callable<Integer> {
     private long rssMibMax = 512;
 
     @Mixin
-    private DrillOptions options = new DrillOptions("target/absence-data", "load-tests/results/absence.txt");
+    private DrillOptions options = new DrillOptions("target/absence-data", "load-tests/results/node-catch-up.txt");
 
     public static void main(String[] arguments) {
         System.exit(new CommandLine(new AbsenceTest()).execute(arguments));

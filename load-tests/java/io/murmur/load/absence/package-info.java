@@ -3,7 +3,7 @@
 /// all replicas agree, everything is measured that must stay bounded. Then the other two nodes are killed, and
 /// every key is read from the one that was down.
 ///
-/// Entry: [AbsenceTest] (`load-tests/absence`). [Story] defines what is written, and what a key must show at
+/// Entry: [AbsenceTest] (`load-tests/run node-catch-up`). [Story] defines what is written, and what a key must show at
 /// the end.
 @NullMarked
 package io.murmur.load.absence;

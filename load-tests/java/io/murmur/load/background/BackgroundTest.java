@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 /// The command line of the background test. Exit code 0: background work slows clients no more than allowed; 1:
 /// it does; 2: wrong options.
 @Command(
-        name = "load-tests/background",
+        name = "load-tests/run background-work",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
@@ -65,7 +65,7 @@ public final class BackgroundTest implements Callable<Integer> {
     private double ratioMax = 1.25;
 
     @Mixin
-    private DrillOptions options = new DrillOptions("target/background-data", "load-tests/results/background.txt");
+    private DrillOptions options = new DrillOptions("target/background-data", "load-tests/results/background-work.txt");
 
     public static void main(String[] arguments) {
         System.exit(new CommandLine(new BackgroundTest()).execute(arguments));

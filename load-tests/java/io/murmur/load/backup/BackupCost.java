@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
 
 /// Measures `backup --to` and `restore` on three nodes.
 @Command(
-        name = "load-tests/backup-cost",
+        name = "load-tests/run backup-cost",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {

@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
 
 /// The command line of the comparison.
 @Command(
-        name = "load-tests/compare",
+        name = "load-tests/run compare",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Measures Murmur and other stores side by side and prints a table.")

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 /// One client changes single elements of large collections: at each node of Murmur, and at a Redis that waits for one
 /// replica. They take turns, so that all see the same machine.
 @Command(
-        name = "load-tests/element-cost",
+        name = "load-tests/run element-cost",
         mixinStandardHelpOptions = true,
         description = "Times a change of one element in large collections, beside Redis with WAIT 1.")
 public final class ElementCost implements Callable<Integer> {

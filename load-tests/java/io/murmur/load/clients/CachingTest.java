@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 /// killed, too. The reader prints `ready`, then `served KEY VALUE MILLIS` for the last read that returned each
 /// value. It prints `reads COUNT` and ends when all keys have the value `end`.
 @Command(
-        name = "load-tests/caching",
+        name = "load-tests/run client-caching",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Measures how long the caches of client libraries serve old values while nodes are killed.")
@@ -105,7 +105,7 @@ public final class CachingTest implements Callable<Integer> {
     }
 
     private static List<String> programOf(String name) {
-        String folder = "STORY=load-tests/caching.d/";
+        String folder = "STORY=load-tests/checks/client-caching.d/";
         return switch (name) {
             case "lettuce" ->
                 List.of(
@@ -113,8 +113,8 @@ public final class CachingTest implements Callable<Integer> {
                         "-cp",
                         System.getProperty("java.class.path"),
                         LettuceReader.class.getName());
-            case "node-redis" -> List.of("env", folder + "node-redis.mjs", "load-tests/clients.d/node-redis/start");
-            case "redis-py" -> List.of("env", folder + "redis_py.py", "load-tests/clients.d/redis-py/start");
+            case "node-redis" -> List.of("env", folder + "node-redis.mjs", "load-tests/checks/clients.d/node-redis/start");
+            case "redis-py" -> List.of("env", folder + "redis_py.py", "load-tests/checks/clients.d/redis-py/start");
             default -> throw new IllegalArgumentException("there is no client " + name);
         };
     }

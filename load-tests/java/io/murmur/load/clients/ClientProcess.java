@@ -19,7 +19,7 @@ final class ClientProcess implements AutoCloseable {
     /// The exit code of a start script if something must be installed first. The script prints what.
     static final int NOT_INSTALLED = 69;
 
-    private static final Path CLIENTS = Path.of("load-tests", "clients.d");
+    private static final Path CLIENTS = Path.of("load-tests/checks/clients.d");
     private static final int STEP_MILLIS = 10;
     private static final int COMPLAINT_LINES_MAX = 12;
 

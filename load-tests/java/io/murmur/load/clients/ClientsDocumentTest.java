@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Examples of `src/docs/clients.md` are excerpts of tested programs: `ClientsIT` in the build, and the client
-/// programs in `load-tests/clients.d`. This test fails if an example is changed without its program.
+/// programs in `load-tests/checks/clients.d`. This test fails if an example is changed without its program.
 final class ClientsDocumentTest {
 
     private static final Pattern EXCERPT =
@@ -46,7 +46,7 @@ final class ClientsDocumentTest {
 
     @Test
     void documentNamesEveryTestedClient() throws IOException {
-        try (Stream<Path> folders = Files.list(Path.of("load-tests/clients.d"))) {
+        try (Stream<Path> folders = Files.list(Path.of("load-tests/checks/clients.d"))) {
             for (Path folder : folders.filter(Files::isDirectory).toList()) {
                 assertTrue(document.contains("clients.d/" + folder.getFileName() + "/"), folder.toString());
             }

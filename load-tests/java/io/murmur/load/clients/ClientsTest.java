@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 /// The command line of the test with clients in other languages. Exit code 0: all requested clients have
 /// passed; 1: some have not; 2: wrong options.
 @Command(
-        name = "load-tests/clients",
+        name = "load-tests/run clients",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Lets Redis clients of other languages tell their story on three nodes, one of which is killed.")
@@ -24,7 +24,7 @@ public final class ClientsTest implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "NAME",
-            description = "Folders of load-tests/clients.d; all that are installed by default.")
+            description = "Folders of load-tests/checks/clients.d; all that are installed by default.")
     private List<String> names = new ArrayList<>();
 
     @Option(names = "--steady", description = "Seconds before a node is killed, and after (default: ${DEFAULT-VALUE}).")

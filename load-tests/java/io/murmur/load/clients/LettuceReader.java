@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The reader of `load-tests/caching`, with the cache of Lettuce. Arguments: a port, and the keys.
+/// The reader of `load-tests/run client-caching`, with the cache of Lettuce. Arguments: a port, and the keys.
 public final class LettuceReader {
 
     private record Served(String value, long millis) {}

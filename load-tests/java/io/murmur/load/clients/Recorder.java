@@ -69,7 +69,7 @@ final class Recorder {
         if (heard.isEmpty()) {
             return name + ": asks for data at once";
         }
-        List<String> lines = new ArrayList<>(List.of("# " + client + ", as load-tests/clients --record heard it."));
+        List<String> lines = new ArrayList<>(List.of("# " + client + ", as load-tests/run clients --record heard it."));
         for (Conversation conversation : heard) {
             if (lines.size() > 1) {
                 lines.add("+");

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 
 /// The command line and the course of the cost test.
 @Command(
-        name = "load-tests/cost",
+        name = "load-tests/run large-commands",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Measures costly commands at two sizes on three raft nodes, and the latency of a second client"
@@ -40,7 +40,7 @@ public final class Cost implements Callable<Integer> {
     private int warmUpRuns = 1;
 
     @Mixin
-    private DrillOptions options = new DrillOptions("target/load-data", "load-tests/results/cost.txt");
+    private DrillOptions options = new DrillOptions("target/load-data", "load-tests/results/large-commands.txt");
 
     private final CostTable table = new CostTable();
 

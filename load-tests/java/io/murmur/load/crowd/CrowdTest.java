@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 /// The command line of the crowd test. Exit code 0: regular clients were served as promised; 1: they were not;
 /// 2: wrong options.
 @Command(
-        name = "load-tests/crowds",
+        name = "load-tests/run many-clients",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Measures what clients feel while thousands of others stay idle, come and go, stop in the middle"
@@ -71,7 +71,7 @@ public final class CrowdTest implements Callable<Integer> {
     private double waitMillisMax = 5_000;
 
     @Mixin
-    private DrillOptions options = new DrillOptions("target/crowd-data", "load-tests/results/crowds.txt");
+    private DrillOptions options = new DrillOptions("target/crowd-data", "load-tests/results/many-clients.txt");
 
     public static void main(String[] arguments) {
         System.exit(new CommandLine(new CrowdTest())

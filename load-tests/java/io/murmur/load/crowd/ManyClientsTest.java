@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// A server must go on serving regular clients while a crowd is connected, and release the crowd's connections
-/// afterwards. `load-tests/crowds` measures the same on real nodes, with thousands of clients.
+/// afterwards. `load-tests/run many-clients` measures the same on real nodes, with thousands of clients.
 class ManyClientsTest {
 
     private static final int SIZE = 200;

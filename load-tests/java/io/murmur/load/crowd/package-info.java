@@ -3,7 +3,7 @@
 ///
 /// Subscribers get their messages through another node.
 ///
-/// Entry: [CrowdTest] (`load-tests/crowds`). [Manner] lists the kinds of crowds.
+/// Entry: [CrowdTest] (`load-tests/run many-clients`). [Manner] lists the kinds of crowds.
 @NullMarked
 package io.murmur.load.crowd;
 

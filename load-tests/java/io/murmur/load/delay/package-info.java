@@ -1,6 +1,6 @@
 /// Checks whether the latency breakdown is right, and measures its cost.
 ///
-/// Commands: `load-tests/delay-check`, `load-tests/delay-cost`.
+/// Commands: `load-tests/run delay-tracing`, `load-tests/run tracing-cost`.
 @NullMarked
 package io.murmur.load.delay;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// A short fault test of the packaged program. `load-tests/fault-test` is the long one, which also limits the
+/// A short fault test of the packaged program. `load-tests/run fault-test` is the long one, which also limits the
 /// time until writes cross a network partition that has ended.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)

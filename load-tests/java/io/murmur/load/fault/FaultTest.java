@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
 /// The command line of the fault test. Exit code 0: all guarantees were kept; 1: some were not; 2: wrong
 /// options; 3: the test cannot run on this machine.
 @Command(
-        name = "load-tests/fault-test",
+        name = "load-tests/run fault-test",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 
 /// The benchmark of Murmur's Java client beside Lettuce.
 @Command(
-        name = "load-tests/client-compare",
+        name = "load-tests/run client-compare",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {

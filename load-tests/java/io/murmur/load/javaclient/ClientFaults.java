@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 
 /// The drill that counts increments through both clients while nodes fail and move.
 @Command(
-        name = "load-tests/client-faults",
+        name = "load-tests/run client-faults",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {

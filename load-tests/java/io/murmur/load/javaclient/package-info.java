@@ -1,7 +1,7 @@
 /// Runs Murmur's Java client beside the cluster client of Lettuce, on real nodes.
 ///
-/// [ClientFaults] (`load-tests/client-faults`) counts increments under faults, and [Ledger] checks each of them.
-/// [ClientCompare] (`load-tests/client-compare`) measures [Throughput], and the [Staleness] of the near cache.
+/// [ClientFaults] (`load-tests/run client-faults`) counts increments under faults, and [Ledger] checks each of them.
+/// [ClientCompare] (`load-tests/run client-compare`) measures [Throughput], and the [Staleness] of the near cache.
 @NullMarked
 package io.murmur.load.javaclient;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// A short kill test of the packaged program. `load-tests/kill-test` is the long one, which also limits the
+/// A short kill test of the packaged program. `load-tests/run kill-test` is the long one, which also limits the
 /// time without service.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)

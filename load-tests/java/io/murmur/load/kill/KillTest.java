@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 /// The command line of the kill test. Exit code 0: all guarantees were kept; 1: some were not; 2: wrong
 /// options.
 @Command(
-        name = "load-tests/kill-test",
+        name = "load-tests/run kill-test",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Kills nodes under load and checks what clients were promised.")

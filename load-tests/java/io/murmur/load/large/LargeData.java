@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
 
 /// The command line and the course of the test with data that is larger than the caches.
 @Command(
-        name = "load-tests/large-data",
+        name = "load-tests/run large-data",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Measures uniform and skewed reads and writes of many keys in a raft namespace, beside Apache"

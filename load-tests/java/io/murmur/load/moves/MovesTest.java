@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 
 /// The command line of the drill for changes of membership.
 @Command(
-        name = "load-tests/moves",
+        name = "load-tests/run membership-changes",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
@@ -79,7 +79,7 @@ public final class MovesTest implements Callable<Integer> {
     private double limitSeconds = 300;
 
     @Mixin
-    private DrillOptions options = new DrillOptions("target/moves-data", "load-tests/results/moves.txt");
+    private DrillOptions options = new DrillOptions("target/moves-data", "load-tests/results/membership-changes.txt");
 
     private MovesTest(boolean hasNetworks) {
         this.hasNetworks = hasNetworks;

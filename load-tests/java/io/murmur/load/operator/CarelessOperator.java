@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
 
 /// The command line of the operator drill.
 @Command(
-        name = "load-tests/operator",
+        name = "load-tests/run operator",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
@@ -195,7 +195,7 @@ public final class CarelessOperator implements Callable<Integer> {
     private String repetition(OperatorPlan plan, int done) {
         String without = off.stream().map(Safeguard::name).collect(Collectors.joining(","));
         boolean isOwnProgram = options.program().equals(Path.of("bin/murmur").toAbsolutePath());
-        return "load-tests/operator " + plan.options(done)
+        return "load-tests/run operator " + plan.options(done)
                 + (off.isEmpty() ? "" : " --without " + without)
                 + (isOwnProgram ? "" : " --program " + options.program());
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// A short run of the operator drill on the packaged program: a cluster that has grown from one node loses the disk
-/// of that node, has a disk rolled back, and has idle namespaces. `load-tests/operator` is the long one.
+/// of that node, has a disk rolled back, and has idle namespaces. `load-tests/run operator` is the long one.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
 final class OperatorIT {

@@ -1,4 +1,4 @@
-/// A seeded drill on real processes that plays a careless operator (`load-tests/operator`).
+/// A seeded drill on real processes that plays a careless operator (`load-tests/run operator`).
 ///
 /// [CarelessOperator] is the command line, and [OperatorDrill] runs the steps that a [Schedule] draws from the table
 /// [Action]. Meanwhile [Writers] use every [Kind] of namespace. The checkers are [Ledger], for what clients were told,

@@ -23,7 +23,7 @@ import java.util.Map;
 public final class CassandraTarget implements Target {
 
     /// Prints the version, or what must be installed first.
-    public static final List<String> QUESTION = List.of("load-tests/cassandra.d/start", "--version");
+    public static final List<String> QUESTION = List.of("load-tests/benchmarks/cassandra.d/start", "--version");
 
     private static final int NODES = 3;
     private static final int READY_SECONDS = 180;

@@ -22,10 +22,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// The command `load-tests/programs`. Exit code 0: all chosen programs have run and passed; 1: some have not; 2: wrong
-/// options.
+/// The command `load-tests/run redis-programs`. Exit code 0: all chosen programs have run and passed; 1: some have
+/// not; 2: wrong options.
 @Command(
-        name = "load-tests/programs",
+        name = "load-tests/run redis-programs",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Runs queues, caches, sessions and locks with their real libraries on three nodes, all at once.")
@@ -63,7 +63,7 @@ public final class Programs implements Callable<Integer> {
     private boolean isRedis;
 
     @Mixin
-    private DrillOptions options = new DrillOptions("target/programs-data", "load-tests/results/programs.txt");
+    private DrillOptions options = new DrillOptions("target/programs-data", "load-tests/results/redis-programs.txt");
 
     private final List<RunningProgram> programs = new ArrayList<>();
 

@@ -57,7 +57,7 @@ final class RunningProgram implements AutoCloseable {
         }
         // A process group of its own lets close() find workers whose parent has failed.
         process = ServerProcess.start(
-                List.of("setsid", "load-tests/programs.d/start", program.toString()), environment, log);
+                List.of("setsid", "load-tests/checks/redis-programs.d/start", program.toString()), environment, log);
     }
 
     /// Without a balancer, the drill does not see connections. It then assumes that each worker has lost one.

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 
 /// The command line of the drill for `raft` and `paxos` namespaces.
 @Command(
-        name = "load-tests/raft-faults",
+        name = "load-tests/run raft-faults",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {

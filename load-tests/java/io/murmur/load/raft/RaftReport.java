@@ -75,7 +75,7 @@ record RaftReport(List<Stage> stages, List<StageResult> results) {
                     .limit(SHOWN_MAX)
                     .forEach(text -> lines.add("BROKEN: " + name + ", " + result.protocol() + ": " + text));
             if (!result.broken().isEmpty() || result.undecided() > 0) {
-                lines.add("  load-tests/check-history " + folder + "/" + name + ".jsonl");
+                lines.add("  load-tests/run check-history " + folder + "/" + name + ".jsonl");
             }
         }
         lines.add(!allKept() ? "PROMISES BROKEN" : isDecided() ? "all promises kept" : "SOME HISTORIES UNDECIDED");

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 /// The command line of all load tests. Exit code 0: all guarantees were kept; 1: some were not; 2: wrong
 /// options.
 @Command(
-        name = "load-tests/all",
+        name = "load-tests/run full-report",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Measures Murmur beside other stores, runs the drills, and writes one HTML page about it.")
@@ -31,7 +31,8 @@ public final class All implements Callable<Integer> {
     /// Limit in minutes; the longest test takes about twenty.
     private static final int DRILL_MINUTES_MAX = 45;
 
-    private static final List<String> DRILLS = List.of("kill-test", "fault-test", "background", "absence", "volume");
+    private static final List<String> DRILLS =
+            List.of("kill-test", "fault-test", "background-work", "node-catch-up", "storage-engine");
 
     /// Options for kills without pauses in between.
     private static final List<String> SHORT = List.of("--steady=1", "--down=1", "--away=3", "--keys=200");
@@ -65,8 +66,8 @@ public final class All implements Callable<Integer> {
     @Option(
             names = "--drills",
             split = ",",
-            description = "Commands to run after the curves, none for none (default: kill-test,fault-test,background,"
-                    + "absence,volume; quick: a short kill-test).")
+            description = "Commands to run after the curves, or none (default: kill-test,fault-test,background-work,"
+                    + "node-catch-up,storage-engine; quick: a short kill-test).")
     private List<String> drillNames = List.of();
 
     @Option(names = "--data", description = "Folder for the data of the servers (default: ${DEFAULT-VALUE}).")
@@ -91,7 +92,7 @@ public final class All implements Callable<Integer> {
         Path page = write(findings);
         for (Drill drill : drills()) {
             System.err.println("--- " + drill.name());
-            findings = findings.with(drill.run(Path.of("load-tests"), data.resolve(drill.name() + ".txt")));
+            findings = findings.with(drill.run(Path.of("load-tests/run"), data.resolve(drill.name() + ".txt")));
             write(findings);
         }
         System.out.println("written to " + page);
@@ -152,7 +153,7 @@ public final class All implements Callable<Integer> {
     }
 
     private Path write(Findings findings) throws IOException {
-        String name = "all-" + begun.format(DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss")) + (quick ? "-quick" : "");
+        String name = "report-" + begun.format(DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss")) + (quick ? "-quick" : "");
         Files.createDirectories(results);
         Files.writeString(results.resolve(name + ".json"), Page.json(findings));
         return Files.writeString(results.resolve(name + ".html"), Page.html(findings));

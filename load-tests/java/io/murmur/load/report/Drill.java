@@ -20,10 +20,10 @@ record Drill(String name, List<String> options, int minutesMax) {
     /// @param text the report that it printed
     record Ended(String command, int exit, String verdict, String text) {}
 
-    /// @param folder of the commands
+    /// @param launcher the script `load-tests/run`
     /// @param log file for its report while it runs
-    Ended run(Path folder, Path log) throws IOException, InterruptedException {
-        List<String> words = new ArrayList<>(List.of(folder.resolve(name).toString()));
+    Ended run(Path launcher, Path log) throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(List.of(launcher.toString(), name));
         words.addAll(options);
         ProcessBuilder builder = new ProcessBuilder(words)
                 .redirectInput(new File("/dev/null"))

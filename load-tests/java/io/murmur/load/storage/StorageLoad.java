@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 /// writes, opens the directory again, and reports times and sizes. Exit code 0: within the limits; 1: not; 2:
 /// wrong options.
 @Command(
-        name = "load-tests/volume",
+        name = "load-tests/run storage-engine",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Fills and kills one data directory and measures memory, disk and time to open.")

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 
 /// The command line of the benchmark, and its sequence: open the accounts, warm up, measure, and check the totals.
 @Command(
-        name = "load-tests/transfers",
+        name = "load-tests/run transfers",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {

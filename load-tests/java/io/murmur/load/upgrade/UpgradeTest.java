@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 /// The command line of the upgrade test. Exit code 0: all guarantees were kept; 1: some were not; 2: wrong
 /// options.
 @Command(
-        name = "load-tests/upgrade",
+        name = "load-tests/run upgrade",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Replaces nodes of a released version by this build under load, one after the other, adds a node"

@@ -2,7 +2,8 @@
 /// that nothing acknowledged is lost, that nodes agree while versions are mixed, and what they refuse meanwhile.
 /// Then the cluster grows, gets a `raft` namespace, and is restored from backups.
 ///
-/// Entry: [UpgradeTest] (`load-tests/upgrade`). [UpgradeDrill] has the sequence, [Release] builds the released version.
+/// Entry: [UpgradeTest] (`load-tests/run upgrade`). [UpgradeDrill] has the sequence, [Release] builds the released
+/// version.
 ///
 /// Nodes are stopped with SIGTERM, and their clients fail over. Besides the history of the clients, the drill checks:
 ///

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Runs `load-tests/fuzz door` for a short time, with other inputs each time. An input that breaks the server
+/// Runs `load-tests/run fuzz door` for a short time, with other inputs each time. An input that breaks the server
 /// is printed and stays in `target/fuzz`.
 @Execution(ExecutionMode.CONCURRENT)
 class FuzzIT {
@@ -29,7 +29,7 @@ class FuzzIT {
                         NEEDED.matcher(Path.of(part).getFileName().toString()).matches())
                 .collect(Collectors.joining(File.pathSeparator));
         Tools.Ended ended = Tools.run(
-                240, Path.of("/usr/bin/env"), "LOAD_CLASS_PATH=" + classes, "load-tests/fuzz", "door", SECONDS);
+                240, Path.of("/usr/bin/env"), "LOAD_CLASS_PATH=" + classes, "load-tests/checks/fuzz", "door", SECONDS);
         assertEquals(0, ended.exitCode(), () -> whatBroke(ended.output()));
     }
 

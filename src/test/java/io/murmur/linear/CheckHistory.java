@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 
 /// The command line of the checker.
 @Command(
-        name = "load-tests/check-history",
+        name = "load-tests/run check-history",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Checks whether a history is linearizable.",

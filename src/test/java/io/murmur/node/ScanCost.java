@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
 /// partitions, in one cluster after the other. A cluster is three nodes in this process, with real actors and
 /// data directories. All replicas hold the same keys, and frames go from actor to actor without a network.
 @Command(
-        name = "load-tests/scan-cost",
+        name = "load-tests/run scan-cost",
         mixinStandardHelpOptions = true,
         description = "Prints what a page of SCAN costs from two replicas and from one, side by side.")
 public final class ScanCost implements Callable<Integer> {

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// Called by `load-tests/fuzz decoder` with random bytes. However the bytes are split, the decoder must return
+/// Called by `load-tests/run fuzz decoder` with random bytes. However the bytes are split, the decoder must return
 /// the same requests, and it must never hold more of a request than the limits allow.
 public final class DecoderFuzz {
 

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/// Prints how long the planner takes for a large cluster: `load-tests/planner`. The first plan is that of a JVM which
-/// has compiled nothing yet, as in a node.
+/// Prints how long the planner takes for a large cluster: `load-tests/run planner-time`. The first plan is that of a
+/// JVM which has compiled nothing yet, as in a node.
 public final class PlannerTime {
 
     private static final int PARTITIONS = 4_096;

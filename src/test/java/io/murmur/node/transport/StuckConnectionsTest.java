@@ -13,7 +13,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Which connections are closed. `load-tests/fault-test` shows that closing them helps, since the kernel
+/// Which connections are closed. `load-tests/run fault-test` shows that closing them helps, since the kernel
 /// retransmits only in a real network partition.
 @Timeout(30)
 final class StuckConnectionsTest {

@@ -1,6 +1,6 @@
-/// Tests the start script `bin/murmur` with fake `java` and `mvn` commands.
+/// Tests the start scripts, but not the programs that they start.
 ///
-/// Entry: [LauncherTest]. It does not test the program that the script starts.
+/// [LauncherTest] runs `bin/murmur` with fake `java` and `mvn` commands. [LoadTestLauncherTest] runs `load-tests/run`.
 @NullMarked
 package io.murmur.rules.launcher;
 

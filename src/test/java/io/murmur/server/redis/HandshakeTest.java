@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// A transcript has lines `> WORD WORD...` (sent as one array; `''` is an empty word), `>> raw` (sent as it is,
 /// with `\r\n` spelled out), `< answer` (as [ReplyReader] shows it, a pattern; `\n` for a line break), `!` (the
 /// server closes), `+` (another connection), and comments. Lines `>` that follow each other are sent in one piece.
-/// Those whose comment says so were recorded by `load-tests/clients --record`.
+/// Those whose comment says so were recorded by `load-tests/run clients --record`.
 class HandshakeTest {
 
     private static final Path TRANSCRIPTS = Path.of("src", "test", "resources", "scenarios", "redis");

@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The target of `load-tests/fuzz door`: feeds bytes to a server over a store in memory. Replies must be
+/// The target of `load-tests/run fuzz door`: feeds bytes to a server over a store in memory. Replies must be
 /// well-formed and no internal errors, and the server must not close a connection without a reason. A second
 /// client must be served all the while.
 public final class ServerFuzz implements AutoCloseable {

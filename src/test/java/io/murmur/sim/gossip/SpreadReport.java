@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/// Measures how fast reports spread and how many bytes that takes, and prints a table: `load-tests/gossip
+/// Measures how fast reports spread and how many bytes that takes, and prints a table: `load-tests/run gossip-speed
 /// [SEEDS_OF_TEN_THOUSAND]`.
 public final class SpreadReport {
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The server gives prepared replies. `load-tests/backup-s3` uses a real one.
+/// The server gives prepared replies. `load-tests/run backup-s3` uses a real one.
 final class S3StoreTest {
 
     private static final S3Credentials CREDENTIALS = new S3Credentials("id", "secret", null);

@@ -1,0 +1,88 @@
+package io.murmur.rules.launcher;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Tests `load-tests/run`, which lists the load tests and starts one by its name. No real load test is started.
+final class LoadTestLauncherTest {
+
+    private static final Path LAUNCHER = Path.of("load-tests/run").toAbsolutePath();
+
+    @TempDir
+    private Path workingDirectory = Path.of("");
+
+    private record Result(int exit, String output) {}
+
+    @Test
+    void listsEveryScriptOnceWithADescription() throws Exception {
+        Result listing = run(LAUNCHER);
+        assertEquals(0, listing.exit());
+        assertEquals(listing, run(LAUNCHER, "--help"));
+        for (Path script : scripts()) {
+            Pattern line = Pattern.compile("(?m)^  " + script.getFileName() + " +[A-Z].*\\.$");
+            assertEquals(
+                    1,
+                    line.matcher(listing.output()).results().count(),
+                    script + " needs a unique name, and a complete sentence as the comment in its second line");
+            assertTrue(Files.isExecutable(script), script + " is not executable");
+        }
+    }
+
+    @Test
+    void rejectsAnUnknownName() throws Exception {
+        Result result = run(LAUNCHER, "clients.d");
+        assertEquals(2, result.exit());
+        assertTrue(result.output().contains("no load test named 'clients.d'"), result.output());
+    }
+
+    @Test
+    void passesOnArgumentsWorkingDirectoryAndExitCode(@TempDir Path temporary) throws Exception {
+        Path drills = Files.createDirectories(temporary.resolve("load tests/drills"));
+        Path launcher = Files.copy(LAUNCHER, drills.resolveSibling("run"), StandardCopyOption.COPY_ATTRIBUTES);
+        Path script = Files.writeString(drills.resolve("example"), """
+            #!/bin/sh
+            printf '[%s]' "$(pwd -P)" "$@"
+            exit 7
+            """);
+        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+        assertEquals(
+                new Result(7, "[" + workingDirectory.toRealPath() + "][two words][--help]"),
+                run(launcher, "example", "two words", "--help"));
+    }
+
+    private static List<Path> scripts() throws IOException {
+        List<Path> scripts = new ArrayList<>();
+        for (String kind : List.of("benchmarks", "drills", "checks")) {
+            try (Stream<Path> files = Files.list(LAUNCHER.resolveSibling(kind))) {
+                files.filter(Files::isRegularFile).forEach(scripts::add);
+            }
+        }
+        assertFalse(scripts.isEmpty());
+        return scripts;
+    }
+
+    private Result run(Path launcher, String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(launcher.toString()));
+        command.addAll(List.of(arguments));
+        Process process = new ProcessBuilder(command)
+                .directory(workingDirectory.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Result(process.waitFor(), output);
+    }
+}
