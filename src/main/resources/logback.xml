@@ -1,4 +1,4 @@
-<!-- What the log is until a configuration has been read (murmur.log): readable lines on standard error. -->
+<!-- Logging before the settings in murmur.log have been read: plain text on standard error. -->
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <appender name="text" class="ch.qos.logback.core.ConsoleAppender">
@@ -9,9 +9,9 @@
   </appender>
   <logger name="io.murmur" level="INFO"/>
   <logger name="murmur.audit" level="INFO"/>
-  <!-- A connection that ends is news of membership, told there in one line; here it would be one per stream. -->
+  <!-- Membership logs a lost connection in one line. This logger would add a line for each stream. -->
   <logger name="org.apache.pekko.stream.Materializer" level="ERROR"/>
-  <!-- So are addresses that remoting does not take, and nodes that it cannot reach. -->
+  <!-- Membership also logs addresses that remoting rejects, and nodes that are unreachable. -->
   <logger name="org.apache.pekko.remote.artery.InboundHandshake" level="ERROR"/>
   <logger name="org.apache.pekko.remote.artery.Association" level="ERROR"/>
   <root level="WARN">
