@@ -3,6 +3,7 @@ package io.murmur.rules.format;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.palantir.javaformat.java.FormatterException;
 import java.io.BufferedReader;
@@ -129,6 +130,16 @@ final class FormatTest {
     void refusesCommentsThatAreTooLong() {
         String comment = "    /// " + "word ".repeat(23) + "and\n";
         assertThrows(FormatterException.class, () -> formatter.format("class A {\n" + comment + "    int b;\n}\n"));
+    }
+
+    @Test
+    void namesTheShorterLimitOfAnIndentedSecondLine() {
+        String comment = "    /// First line.\n    /// " + "word ".repeat(21) + "last\n";
+
+        FormatterException refused = assertThrows(
+                FormatterException.class, () -> formatter.format("class A {\n" + comment + "    int b;\n}\n"));
+
+        assertTrue(refused.getMessage().contains("line 3: break this comment at 116 columns"), refused.getMessage());
     }
 
     @Test

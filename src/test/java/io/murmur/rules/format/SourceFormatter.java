@@ -55,11 +55,17 @@ final class SourceFormatter {
 
     private static void refuseLongComments(String text) throws FormatterException {
         int number = 0;
+        String previous = "";
         for (String line : text.lines().toList()) {
             number++;
-            if (line.length() > COLUMNS_MAX && line.stripLeading().startsWith("//")) {
-                throw new FormatterException("line " + number + ": break this comment at " + COLUMNS_MAX + " columns");
+            String content = line.stripLeading();
+            // In all lines of a `///` comment but the first, the formatter counts the indentation twice.
+            boolean continues = content.startsWith("///") && previous.startsWith("///");
+            int columns = COLUMNS_MAX - (continues ? line.length() - content.length() : 0);
+            if (line.length() > columns && content.startsWith("//")) {
+                throw new FormatterException("line " + number + ": break this comment at " + columns + " columns");
             }
+            previous = content;
         }
     }
 
