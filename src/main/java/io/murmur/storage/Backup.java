@@ -26,47 +26,54 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// Copies the data directory of a stopped node, and tells whether a copy is still what it was.
+/// Makes and verifies a *copy*: an offline copy of the data directory of a stopped node. Online backups are in the
+/// package `io.murmur.backup`.
 ///
-/// The files are copied byte for byte, synced, and read back: as they lie in the copy, every block, record and
-/// snapshot is checked. A manifest stands there from the beginning, and says that the copy is not complete; it is
-/// replaced by one with the checksums of all files last. So a copy that was cut off is never taken for a backup, and
-/// the next try begins anew in its place. A backup
-/// put in place of a data directory is opened only when the operator accepts the loss of what was written since
-/// (`src/docs/recovery.md`, "Restore one node"): it knows nothing of the dots its node has used after it was made.
+/// A copy is made in three steps:
+///
+/// 1. Write a [Manifest] that marks the copy as incomplete.
+/// 2. Copy the files byte for byte and sync them. Then read them back, and check every block, record and snapshot.
+/// 3. Replace the manifest with one that has the checksums of all files.
+///
+/// An interrupted copy is therefore never mistaken for a complete one, and the next attempt overwrites it.
+///
+/// A node starts from a restored copy only if the operator accepts the loss of all later writes
+/// (`src/docs/recovery.md`, "Restore one node"). The reason is that the copy does not know which dots (ids of writes)
+/// the node used after the copy was made.
 public final class Backup {
 
     static final String MANIFEST = "backup";
 
     private static final int BUFFER_BYTES = 1 << 20;
-    private static final String CUT_OFF = "making it was cut off";
+    private static final String CUT_OFF = "copying was interrupted";
 
     private Backup() {}
 
-    /// How a copy or a check ended.
+    /// The result of making or verifying a copy.
     public sealed interface Outcome {
 
-        /// The backup is whole.
+        /// The copy is complete and intact.
         record Whole(Summary summary) implements Outcome {}
 
-        /// There is no backup that could be trusted.
+        /// The copy could not be made, or is not usable.
         ///
-        /// @param sentence what happened and what to do
+        /// @param sentence a message that says what happened and what to do
         record Refused(String sentence) implements Outcome {}
     }
 
-    /// What a backup holds.
+    /// The contents of a copy.
     ///
-    /// @param content rows by kind, and the chain number of the last write
-    /// @param files how many, the manifest apart
-    /// @param bytes of these files together
+    /// @param content the number of rows of each kind, and the chain number of the last write
+    /// @param files the number of files, without the manifest
+    /// @param bytes the total size of these files
     public record Summary(NodeId node, long incarnation, DatabaseCheck.Content content, int files, long bytes) {}
 
-    /// Copies the data directory in `dataDirectory` to `target`. That folder must not exist yet, be empty, or hold
-    /// a copy that was cut off. The node must be stopped; nothing of its data directory is changed. What was copied
-    /// is deleted again if the copy fails or proves damaged.
+    /// Copies `dataDirectory` to `target`. The node must be stopped, and its data directory is not changed.
     ///
-    /// @throws IOException when there is no room for it, or a file cannot be read or written
+    /// `target` must not exist, be empty, or hold an interrupted copy. The copied files are deleted if copying fails
+    /// or the copy turns out to be damaged.
+    ///
+    /// @throws IOException if the disk has too little space, or a file cannot be read or written
     public static Outcome copy(Path dataDirectory, Path target) throws IOException {
         Path from = dataDirectory.toAbsolutePath().normalize();
         Path to = target.toAbsolutePath().normalize();
@@ -87,11 +94,11 @@ public final class Backup {
             return from + " is no data directory: it has no identity file. Name the data folder of a node.";
         }
         if (Files.exists(from.resolve(MANIFEST))) {
-            return from + " is a backup itself. Copy it with any tool, or name the data folder of a node.";
+            return from + " is itself a copy. Duplicate it with any tool, or name the data directory of a node.";
         }
         if (to.startsWith(from) || from.startsWith(to)) {
-            return "the backup " + to + " and the data directory " + from + " lie in each other. Name a folder"
-                    + " elsewhere.";
+            return "the copy " + to + " and the data directory " + from + " must not contain each other."
+            + " Name a directory elsewhere.";
         }
         if (Files.exists(to) && (!Files.isDirectory(to) || !(isEmpty(to) || isBegun(to)))) {
             return to + " is not empty. Name a folder that does not exist yet, or an empty one.";
@@ -99,7 +106,8 @@ public final class Backup {
         return newerReleaseOf(from);
     }
 
-    /// A message if a newer release wrote the directory, which this one would take for damaged; otherwise null.
+    /// Returns an error message if a newer release wrote the directory, and null otherwise. Without this check, the
+    /// directory would be reported as damaged.
     private static @Nullable String newerReleaseOf(Path folder) throws IOException {
         try {
             byte[] stored = new DurableFile(folder.resolve(DataDirectory.IDENTITY)).read();
@@ -120,7 +128,7 @@ public final class Backup {
         }
     }
 
-    /// Whether making a backup in `folder` was cut off.
+    /// Returns whether `folder` holds an interrupted copy.
     private static boolean isBegun(Path folder) throws IOException {
         try {
             byte[] stored = new DurableFile(folder.resolve(MANIFEST)).read();
@@ -130,8 +138,10 @@ public final class Backup {
         }
     }
 
-    /// What a data directory lacks that was put there as a backup, as a part of a sentence; null if it was not, or
-    /// lacks nothing. Looks for the files and their sizes only: [#verify] reads them.
+    /// Describes what is missing from a data directory that was restored from a copy. Returns null if the directory
+    /// is not a copy, or is complete.
+    ///
+    /// Checks only that the files exist and have the right sizes. [#verify] also reads them.
     static @Nullable String lackOf(Path folder) throws IOException {
         byte[] stored;
         try {
@@ -181,7 +191,7 @@ public final class Backup {
         }
     }
 
-    /// A folder that was there before may be the root of a disk.
+    /// Deletes a failed copy. Keeps a directory that existed before, because it may be a mount point.
     private static void remove(Path to, boolean isNew) throws IOException {
         if (isNew) {
             Directories.delete(to);
@@ -193,7 +203,7 @@ public final class Backup {
     private static Outcome copyFiles(Path from, Path to, List<Path> sources) throws IOException {
         if (!Files.exists(to)) {
             Files.createDirectories(to.resolveSibling(""));
-            // Users and their passwords are in it: it is open to nobody who cannot enter the data directory.
+            // The copy contains users and passwords, so it gets the permissions of the data directory.
             Files.createDirectory(to, PosixFilePermissions.asFileAttribute(Files.getPosixFilePermissions(from)));
         }
         new DurableFile(to.resolve(MANIFEST)).write(Manifest.begun());
@@ -210,8 +220,8 @@ public final class Backup {
                 yield whole;
             }
             case Outcome.Refused(String reason) ->
-                new Outcome.Refused("the data directory " + from + " cannot be backed up: " + reason + ". To mend it, "
-                        + Remedy.REFILL + "; or put an older backup in its place.");
+                new Outcome.Refused("the data directory " + from + " cannot be copied: " + reason + ". To repair it, "
+                + Remedy.REFILL + "; or restore an older copy.");
         };
     }
 
@@ -222,8 +232,8 @@ public final class Backup {
         DurableFile.syncFolder(to.getParent());
     }
 
-    /// All that belongs to a data directory: not its lock, not what a process would make anew, not the manifest, and no
-    /// loss that was accepted for the original.
+    /// Returns the files that belong in a copy. Leaves out lock files, temporary files, RocksDB's text logs, damaged
+    /// rows that were set aside, the manifest and the [AcceptLossFile].
     private static List<Path> filesOf(Path folder) throws IOException {
         return Directories.filesIn(folder).stream()
                 .filter(file -> belongs(nameOf(folder, file)))
@@ -261,7 +271,7 @@ public final class Backup {
         return new Manifest.Entry(name, bytes, (int) checksum.getValue());
     }
 
-    /// The messages of channels do not name the file.
+    /// Reads from the channel. Adds the file name to an error, because the exceptions of channels lack it.
     private static int read(FileChannel in, ByteBuffer buffer, Path from) throws IOException {
         try {
             return in.read(buffer);
@@ -290,20 +300,20 @@ public final class Backup {
         }
     }
 
-    /// Reads all of a backup and compares it with its manifest. Changes nothing.
+    /// Reads a whole copy and compares it with its manifest. Changes nothing.
     public static Outcome verify(Path backup) throws IOException {
         Path folder = backup.toAbsolutePath().normalize();
         try {
             byte[] stored = new DurableFile(folder.resolve(MANIFEST)).read();
             if (stored == null) {
                 String reason = Files.exists(folder) ? "it has no manifest. Make it again." : "it does not exist.";
-                return new Outcome.Refused(folder + " is no whole backup: " + reason);
+                return new Outcome.Refused(folder + " is not a complete copy: " + reason);
             }
             int format = Manifest.formatOf(stored);
             if (format == Manifest.FORMAT_OF_BEGUN) {
-                return new Outcome.Refused(folder + " is no whole backup: " + CUT_OFF + ". Make it again.");
+                return new Outcome.Refused(folder + " is not a complete copy: " + CUT_OFF + ". Make it again.");
             } else if (format != Manifest.FORMAT) {
-                String unknown = new UnknownFormatException("backup", format, Manifest.FORMAT).getMessage();
+                String unknown = new UnknownFormatException("copy", format, Manifest.FORMAT).getMessage();
                 return new Outcome.Refused(unknown + ".");
             }
             String newer = newerReleaseOf(folder);
@@ -319,10 +329,11 @@ public final class Backup {
 
     private static Outcome damaged(Path folder, @Nullable String reason) {
         return new Outcome.Refused(
-                "the backup " + folder + " is damaged: " + reason + ". Do not put it in place; take another one.");
+                "the copy " + folder + " is damaged: " + reason + ". Do not restore it; use another copy.");
     }
 
-    /// Whether `folder` holds exactly `files`, and what is in them is sound; if not, the bare reason.
+    /// Checks that `folder` holds exactly `files`, and that their contents are intact. A refusal has only the reason,
+    /// without advice.
     private static Outcome judge(Path folder, List<Manifest.Entry> files) throws IOException {
         String difference = differenceOf(folder, files);
         if (difference != null) {

@@ -27,7 +27,10 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// One node's opened data directory. Thread-safe; close it once, last.
+/// The open data directory of a node. It owns the directory lock, the [Identity] file, the RocksDB [Database], and
+/// the [Committer] that writes to the database.
+///
+/// Thread-safe. Close it after all of its users have stopped.
 public final class DataDirectory implements AutoCloseable, DirectoryLevel {
 
     static final long FORMAT = 1;
@@ -36,10 +39,10 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
     static final String LOCK = "lock";
     static final String OLD_COPY = "put-back";
 
-    /// What the node writes of its cluster.
+    /// The name of the file in which the node records its cluster.
     private static final String BOOTSTRAP = "formation";
 
-    /// Threads that replay journals and load snapshots.
+    /// The number of threads that replay journals and load snapshots.
     private static final int READERS = 2;
 
     private final Path folder;
@@ -88,11 +91,11 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         committer.start();
     }
 
-    /// Opens the data directory in `folder`, creating it if it is blank.
+    /// Opens the data directory in `folder`, or creates it if it is blank.
     ///
-    /// @param acceptLoss open it even if data was lost, under a new incarnation
-    /// @param random creates node id and incarnation; must be unpredictable in production
-    /// @param fatal told when a write failed: the node must stop at once
+    /// @param acceptLoss whether to open the directory even if data was lost. The node then gets a new incarnation
+    /// @param random the source of the node id and the incarnation; must be unpredictable in production
+    /// @param fatal called when a write has failed. The node must then stop at once
     public static Opening open(
             Path folder,
             StorageSettings settings,
@@ -103,7 +106,7 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         return new DataDirectoryOpener(folder, settings, random, fatal).open(acceptLoss);
     }
 
-    /// Whether `folder` holds the data of some node.
+    /// Returns whether `folder` holds the data of a node.
     public static boolean isIn(Path folder) {
         return Files.exists(folder.resolve(IDENTITY)) || Files.exists(folder.resolve(DATABASE));
     }
@@ -128,31 +131,32 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         }
     }
 
-    /// Whether data may be missing here since the operator accepted a loss, at this start or an earlier
-    /// one: such a node applies what it is sent, but neither answers nor acknowledges
+    /// Returns whether data may still be missing after the operator accepted a loss, at this start or an earlier one.
+    /// A rebuilding node applies the writes that it receives, but does not reply to reads or acknowledge writes
     /// (`src/docs/design-repair.md`, "A node that lost data").
     public boolean isRebuilding() {
         return rebuilding;
     }
 
-    /// Nothing is missing any more, which is durable when this returns.
+    /// Records durably that no data is missing any more.
     public void finishRebuilding() throws IOException {
         Files.deleteIfExists(folder.resolve(DataDirectoryOpener.INCOMPLETE));
         DurableFile.syncFolder(folder);
         rebuilding = false;
     }
 
-    /// What is kept before a data directory takes the place of another.
+    /// Persists why this data directory replaces that of a lost node. Runs before the identity changes.
     @FunctionalInterface
     public interface Reason {
-        /// Durable when it returns.
+        /// Stores the record. It must be durable when this method returns.
         void keep(long incarnation) throws IOException;
     }
 
-    /// Makes this blank data directory that of `lost`, whose own is gone for good, under a new incarnation. It lacks
-    /// all data, and belongs to no cluster yet. To be closed and opened again.
+    /// Gives this blank data directory the id of the node `lost`, whose own directory is permanently gone. The
+    /// directory gets a new incarnation, is marked as incomplete, and belongs to no cluster yet. The caller must
+    /// close and reopen it.
     ///
-    /// @return its incarnation
+    /// @return the new incarnation
     public synchronized long takePlaceOf(NodeId lost, Reason reason) throws IOException {
         Identity next =
                 new Identity(lost, random.nextLong(), Identity.UNCLEAN, identity.chainFloor(), identity.level());
@@ -169,25 +173,25 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         return folder;
     }
 
-    /// The number of the last write when this data directory was opened.
+    /// Returns the chain number (see [Committer]) of the last write before this data directory was opened.
     public long openedChain() {
         return openedChain;
     }
 
-    /// The number of the last write that is surely on the disk.
+    /// Returns the chain number of the last write that is known to be on disk.
     public long syncedChain() {
         return committer.syncedChain();
     }
 
-    /// Notes that other nodes know a later state of this data directory: it is refused from the next start on, until
+    /// Records that other nodes know a later state of this data directory. Later starts refuse the directory until
     /// the operator accepts the loss. Blocks for two syncs.
     ///
-    /// @param sentence who knows what
+    /// @param sentence a message that says which node knows which state
     public void markOldCopy(String sentence) throws IOException {
         file(OLD_COPY).write(sentence.getBytes(StandardCharsets.UTF_8));
     }
 
-    /// A small durable file of this data directory.
+    /// Returns the small, atomically replaced file with this name in the data directory.
     public DurableFile file(String name) {
         return new DurableFile(folder.resolve(name));
     }
@@ -200,31 +204,31 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         return counters;
     }
 
-    /// Whether writes should be accepted; false means the disk is nearly full.
+    /// Returns whether writes should be accepted. False means that the disk is nearly full.
     public boolean hasRoom() {
         return space.hasRoom();
     }
 
-    /// Frees the space of deleted keys when the disk is nearly full.
+    /// Returns the task that frees the space of deleted keys when the disk is nearly full.
     public SpaceReclaimer reclaimer() {
         return reclaimer;
     }
 
-    /// How much room the disk has now.
+    /// Returns how the free disk space currently compares with the reserve.
     public Room room() {
         return space.room();
     }
 
-    /// Whether `bytes` can be written without using the last quarter of the reserve.
+    /// Returns whether `bytes` can be written without using the last quarter of the reserve.
     public boolean hasRoomFor(long bytes) {
         return space.hasRoomFor(bytes);
     }
 
-    /// Makes the newest synced write one that this data directory must never lack again: a database that ends before it
-    /// is refused as put back to an older state. Blocks for two syncs.
+    /// Records the chain number of the newest synced write in the identity file. A database that ends before this
+    /// write is then refused as rolled back. Blocks for two syncs.
     ///
-    /// To be called after the record of an extended counter lease is durable and before a counter above the old
-    /// ceiling is used: then no database that does not know the lease can create those counters again.
+    /// Must be called after an extended counter lease is durable, and before a counter above the old limit is used.
+    /// This prevents an older database, which does not know the lease, from issuing those counters again.
     public synchronized void raiseChainFloor() throws IOException {
         Identity raised = identity.withFloor(committer.syncedChain());
         if (!raised.equals(identity)) {
@@ -237,7 +241,7 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         return committer.submit(request);
     }
 
-    /// Reads the database when all writes queued so far are done, on a thread that may block.
+    /// Runs `read` on a reader thread after all writes queued so far have completed.
     CompletableFuture<Void> afterQueued(Read read) {
         return committer
                 .submit(WriteRequest.barrier())
@@ -252,7 +256,7 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
                         readers);
     }
 
-    /// A look at the database.
+    /// A read of the database, which may block.
     @FunctionalInterface
     interface Read {
         void run() throws StorageFailure;
@@ -274,7 +278,8 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         return new BytesReader(row).i64();
     }
 
-    /// The locked file that says a process uses the data directory; null if another one does.
+    /// Locks the data directory for this process. Returns the locked file, or null if the directory is already in
+    /// use.
     static @Nullable FileChannel lock(Path folder) throws IOException {
         FileChannel channel =
                 FileChannel.open(folder.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -291,7 +296,7 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         return held ? channel : null;
     }
 
-    /// Writes what waits, syncs it, marks the stop as clean, and lets go of the folder.
+    /// Writes and syncs all queued writes, records a clean stop, and releases the lock.
     @Override
     public synchronized void close() throws IOException {
         if (!lock.isOpen()) {
@@ -313,7 +318,7 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         }
     }
 
-    /// Whether all that was written is on the disk now.
+    /// Syncs all completed writes. Returns false if a write has failed, so that the state of the disk is unknown.
     private boolean syncAll() throws StorageFailure {
         if (committer.hasFailed()) {
             return false;

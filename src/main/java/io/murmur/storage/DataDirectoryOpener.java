@@ -24,12 +24,16 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Opens a data directory. It checks the lock, the identity file, the write-ahead log, the database and the chain
-/// number, in this order. If a check fails, it refuses with a message that says what to do.
+/// Opens a data directory for [DataDirectory#open]. Checks the lock, the identity file, the write-ahead log, the
+/// database and the chain number, in this order. If a check fails, the result is a message that says what to do.
 ///
-/// When the operator accepts a data loss, three steps follow, each durable before the next: mark the data directory as
-/// incomplete, give it a new incarnation, delete the traces of the loss. If the process dies in between, the next
-/// start detects the loss again.
+/// When the operator accepts a data loss, this class takes three steps, and makes each durable before the next:
+///
+/// 1. Mark the data directory as incomplete.
+/// 2. Give it a new incarnation.
+/// 3. Delete the evidence of the loss.
+///
+/// If the process dies in between, the next start detects the loss again.
 final class DataDirectoryOpener {
 
     /// Name of the file that marks the data directory as incomplete after an accepted loss.
@@ -38,30 +42,30 @@ final class DataDirectoryOpener {
     private static final String WHAT_TO_DO =
             ". Start the node with --accept-loss to go on with what is left: it fetches the rest from the others.";
 
-    private static final String RESTORE = ". To mend it, " + Remedy.RESTORE + ".";
+    private static final String RESTORE = ". To repair it, " + Remedy.RESTORE + ".";
 
-    private static final String REFILL = ". To mend it, " + Remedy.REFILL_OR_RESTORE + ".";
+    private static final String REFILL = ". To repair it, " + Remedy.REFILL_OR_RESTORE + ".";
 
     private static final long NO_FORMAT = 0;
 
-    /// A database with its format and chain number.
+    /// An open database with its format version and chain number.
     ///
-    /// @param format [#NO_FORMAT] if it has none
+    /// @param format the format version, or [#NO_FORMAT] if the database has none
     private record Found(Database database, long format, long chain) {}
 
     private final Path folder;
     private final Path databaseFolder;
-    /// Directory in which a new database is created.
+    /// The temporary directory in which a new database is created.
     private final Path unborn;
     private final StorageSettings settings;
     private final RandomGenerator random;
     private final Consumer<StorageFailure> fatal;
     private final DurableFile identityFile;
-    /// Exists while data may be missing after an accepted loss.
+    /// The marker file that exists while data may be missing after an accepted loss.
     private final Path rebuilding;
-    /// Exists if the data directory was replaced by a backup.
+    /// The manifest, which exists only if the data directory was restored from a copy.
     private final Path manifest;
-    /// Exists if other nodes know a later state of this data directory.
+    /// The marker file that exists if other nodes know a later state of this data directory.
     private final Path oldCopy;
 
     DataDirectoryOpener(Path folder, StorageSettings settings, RandomGenerator random, Consumer<StorageFailure> fatal) {
@@ -103,7 +107,7 @@ final class DataDirectoryOpener {
         if (lacking != null) {
             return refuse(
                     Opening.Reason.INCOMPLETE_BACKUP,
-                    "the data directory " + folder + " is a part of a backup: " + lacking + RESTORE);
+                    "the data directory " + folder + " is an incomplete copy: " + lacking + RESTORE);
         }
         Identity identity;
         try {
@@ -145,8 +149,10 @@ final class DataDirectoryOpener {
         return openUsed(lock, identity, acceptLoss);
     }
 
-    /// The manifest does not fit any more once the database was opened. If the process dies before the loss is written
-    /// down, the next start must refuse the data directory for the same reason, not as a part of a backup.
+    /// Replaces the manifest of a restored copy with the marker file [#oldCopy].
+    ///
+    /// Opening the database changes its files, so they stop matching the manifest. If the process dies before the
+    /// loss is persisted, the next start must still report an outdated directory, not an incomplete copy.
     private void replaceManifest(Identity identity) throws IOException {
         new DurableFile(oldCopy).write(backupSentence(identity).getBytes(StandardCharsets.UTF_8));
         Files.delete(manifest);
@@ -154,17 +160,17 @@ final class DataDirectoryOpener {
     }
 
     private String backupSentence(Identity identity) {
-        return "the data directory " + folder + " is a backup of node " + identity.node()
-                + ", and what the node wrote after it was made is not here";
+        return "the data directory " + folder + " is a copy of node " + identity.node()
+        + ", and lacks what the node wrote after the copy was made";
     }
 
     private boolean hasDatabase() {
         return Files.exists(databaseFolder.resolve("CURRENT"));
     }
 
-    /// Creates the database in a temporary place, then the identity file, then moves the database to its place. If the
-    /// process dies at any step, the next start continues or begins again. It never mistakes an unfinished data
-    /// directory for one that lost data.
+    /// Creates the database in a temporary directory, writes the identity file, and then moves the database into
+    /// place. If the process dies at any step, the next start continues or begins again. An unfinished data directory
+    /// is thus never mistaken for one that lost data.
     private Opening openBlank(FileChannel lock) throws IOException {
         Directories.delete(unborn);
         Identity identity = new Identity(
@@ -215,8 +221,8 @@ final class DataDirectoryOpener {
             database.close();
             return refuse(Opening.Reason.ROLLED_BACK, rolledBackSentence(identity, chain) + WHAT_TO_DO);
         }
-        // Without its Raft log the node reports less progress than others remember, so that is a loss, too. It needs
-        // no flag: the replicas fetch everything before they vote again.
+        // A node without its Raft log reports less progress than other nodes remember, so a missing log is also a
+        // loss. This loss needs no flag, because the replicas fetch all data before they vote again.
         boolean lost = rolledBack || hole != null || !hadDatabase || wasMarked() || RowFiles.areGone(folder);
         Identity now = lost ? acceptLoss(identity, chain) : identity.running();
         identityFile.write(now.encode());
@@ -231,7 +237,8 @@ final class DataDirectoryOpener {
                 lost);
     }
 
-    /// The new identity of the node. The data directory is marked as incomplete before the identity is written.
+    /// Marks the data directory as incomplete, and returns an identity with a new incarnation. The caller persists
+    /// the identity.
     private Identity acceptLoss(Identity identity, long chain) throws IOException {
         Identity reborn = new Identity(identity.node(), random.nextLong(), Identity.UNCLEAN, chain, identity.level());
         new DurableFile(rebuilding).write(reborn.encode());
@@ -257,7 +264,7 @@ final class DataDirectoryOpener {
         }
     }
 
-    /// A message about synced writes that recovery would drop; null if there are none.
+    /// Returns an error message if recovery would drop synced writes, and null otherwise.
     private @Nullable String holeInLog(Identity identity, boolean acceptLoss) throws IOException {
         LogAudit.Hole hole = LogAudit.holeIn(databaseFolder, settings);
         if (hole == null) {
@@ -281,7 +288,9 @@ final class DataDirectoryOpener {
                 + known + ": it was lost or put back to an older state";
     }
 
-    /// @throws StorageFailure if the database, its format or its chain number cannot be read
+    /// Opens the database, and reads its format version and chain number.
+    ///
+    /// @throws StorageFailure if any of them cannot be read
     private Found openDatabase() throws IOException {
         Database database = Database.open(databaseFolder, settings);
         try {

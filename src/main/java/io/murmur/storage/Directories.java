@@ -14,15 +14,15 @@ public final class Directories {
 
     private Directories() {}
 
-    /// What is directly in `folder`. Where a disk is mounted there, its file system has a folder of its own, which only
-    /// root may read: that is left out.
+    /// Returns the direct children of `folder`. Leaves out `lost+found`, which exists at mount points and which only
+    /// root may read.
     public static List<Path> entriesOf(Path folder) throws IOException {
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.filter(entry -> !entry.endsWith(OF_FILE_SYSTEM)).toList();
         }
     }
 
-    /// The regular files below `folder`, sorted by name.
+    /// Returns all regular files below `folder`, sorted by name.
     static List<Path> filesIn(Path folder) throws IOException {
         List<Path> found = new ArrayList<>();
         for (Path entry : entriesOf(folder)) {

@@ -7,6 +7,6 @@ public interface DirectoryLevel {
 
     int level();
 
-    /// Raises the level, unless it is as high already. That is durable when this method returns.
+    /// Raises the level durably. Does nothing if the level is already at least as high.
     void raiseLevel(int level) throws IOException;
 }

@@ -13,10 +13,13 @@ import org.slf4j.LoggerFactory;
 
 /// Checks the free disk space against two limits.
 ///
-/// Below the reserve, the node refuses new operations. This is checked twice a second, and ends when there is room
-/// again. Below a quarter of the reserve, the committer refuses writes, too; it checks before each write. So a disk
-/// that another process fills within a moment leads to refused writes, not to a failed one, after which the node would
-/// have to stop. The last quarter is left for running flushes and compactions.
+/// - Below the reserve, the node rejects new writes until there is enough space again. This limit is checked twice a
+///   second.
+/// - Below a quarter of the reserve, the committer also rejects writes that are already queued. This limit is checked
+///   before each write.
+///
+/// If another process fills the disk suddenly, the second check rejects a write that would otherwise fail and stop
+/// the node. The last quarter of the reserve is left for running flushes and compactions.
 final class DiskSpace implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpace.class);
@@ -50,7 +53,7 @@ final class DiskSpace implements AutoCloseable {
                         "The disk of {} has {} left, no more than murmur.storage.reserve ({} MiB): writes are refused"
                                 + " until there is more, reads go on",
                         folder,
-                        usable < 0 ? "nobody knows how much" : usable / MIB + " MiB",
+                        usable < 0 ? "an unknown amount of space" : usable / MIB + " MiB",
                         reserveBytes / MIB);
             case ENDED -> LOG.info("The disk of {} has room again ({} MiB): writes are taken", folder, usable / MIB);
         }
@@ -64,7 +67,7 @@ final class DiskSpace implements AutoCloseable {
         }
     }
 
-    /// Asks the file system now.
+    /// Queries the file system, and returns how the free space compares with the reserve.
     Room room() {
         long usable = usableBytes();
         return usable > reserveBytes ? Room.ENOUGH : usable > reserveBytes / 4 ? Room.RESERVE : Room.NONE;
@@ -74,7 +77,7 @@ final class DiskSpace implements AutoCloseable {
         return roomLeft;
     }
 
-    /// Whether `bytes` can be written without using the last quarter of the reserve.
+    /// Returns whether `bytes` can be written without using the last quarter of the reserve.
     boolean hasRoomFor(long bytes) {
         return usableBytes() - bytes > reserveBytes / 4;
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// four bytes are a CRC32C of the content.
 public final class DurableFile {
 
-    /// What the name of a file ends with that is being written.
+    /// The suffix of the temporary file.
     static final String UNFINISHED = ".new";
 
     private static final int CHECKSUM_BYTES = Integer.BYTES;
@@ -33,9 +33,9 @@ public final class DurableFile {
         return path;
     }
 
-    /// The content; null if the file does not exist.
+    /// Returns the content, or null if the file does not exist.
     ///
-    /// @throws CorruptFile when the checksum is wrong
+    /// @throws CorruptFile if the checksum is wrong
     public byte @Nullable [] read() throws IOException {
         byte[] stored;
         try {
@@ -66,7 +66,7 @@ public final class DurableFile {
         syncFolder(path.toAbsolutePath().getParent());
     }
 
-    /// Makes the names of the files in a directory durable.
+    /// Syncs a directory, so that created, renamed and deleted files survive a crash. Does nothing for null.
     public static void syncFolder(@Nullable Path folder) throws IOException {
         if (folder != null) {
             try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {

@@ -8,20 +8,21 @@ import io.murmur.leaderless.version.ActorId;
 import io.murmur.machine.NodeId;
 import java.nio.charset.StandardCharsets;
 
-/// Who a data directory is (`src/docs/formats.md`, "Data directory"). Lives outside of the database, so that a
-/// database that was lost or put back to an older state is noticed.
+/// The contents of the identity file, which says which node a data directory belongs to (`src/docs/formats.md`, "Data
+/// directory"). The file is outside the database, so that the node notices a database that was lost or rolled back.
 ///
-/// @param incarnation 64 random bits, new whenever data may have been lost
-/// @param cleanChain the chain number at a clean stop; [#UNCLEAN] while the node runs
-/// @param chainFloor a chain number the database must have reached: raised, synced, whenever a counter lease is
-///     extended
-/// @param level see [DirectoryLevel]
+/// @param incarnation 64 random bits, which are replaced whenever data may have been lost
+/// @param cleanChain the chain number (the number of the last write) at a clean stop, or [#UNCLEAN]
+/// @param chainFloor the lowest chain number that the database may have. It is raised durably whenever a counter
+///     lease is extended
+/// @param level the feature level, see [DirectoryLevel]
 public record Identity(NodeId node, long incarnation, long cleanChain, long chainFloor, int level) {
 
-    /// The node runs, or did not stop cleanly.
+    /// The value of `cleanChain` while the node runs, and after it did not stop cleanly.
     public static final long UNCLEAN = -1;
 
-    /// The level of a file in format 1, which has none: that of `520e5395`, the last release with that format.
+    /// The level assumed for format 1, which stores no level. It is the level of `520e5395`, the last release that
+    /// wrote format 1.
     public static final int LEVEL_OF_FORMAT_1 = 9;
 
     private static final byte[] MAGIC = {'M', 'U', 'R', 'M', 'U', 'R', 'I', 'D'};
@@ -65,10 +66,10 @@ public record Identity(NodeId node, long incarnation, long cleanChain, long chai
                 .toByteArray();
     }
 
-    /// Reads the binary form.
+    /// Decodes the contents of an identity file.
     ///
-    /// @throws MalformedBytes when the bytes are not an identity
-    /// @throws UnknownFormatException when they are one of another version
+    /// @throws MalformedBytes if the bytes are not an identity
+    /// @throws UnknownFormatException if they have an unknown format or a higher feature level
     static Identity decode(byte[] bytes) throws UnknownFormatException {
         BytesReader in = new BytesReader(bytes);
         for (byte expected : MAGIC) {
@@ -86,7 +87,8 @@ public record Identity(NodeId node, long incarnation, long cleanChain, long chai
         return identity;
     }
 
-    /// A later release may change the rest of the file when it raises the level.
+    /// Reads and checks the level. The check comes first, because a release with a higher level may change the rest
+    /// of the file.
     private static int readLevel(BytesReader in) throws UnknownFormatException {
         int level = in.u16();
         String release = new String(in.bytes(), StandardCharsets.UTF_8);

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 /// number in a row of its own, in the same write, so that it survives. Reads wait for all writes queued before them.
 public final class JournalStore {
 
-    /// Kind of a record that Pekko's serialization produced.
+    /// The kind of a record that was encoded by Pekko's serialization.
     public static final int SERIALIZED = JournalRows.SERIALIZED;
 
     private final DataDirectory dataDirectory;
@@ -35,7 +35,7 @@ public final class JournalStore {
         return new Append(persistenceId);
     }
 
-    /// Events, with the rows they change, that are written atomically.
+    /// A set of events that is written atomically, together with the rows that the events change.
     public final class Append {
         private final String persistenceId;
         private final WriteOperations operations = new WriteOperations(1024);
@@ -66,7 +66,7 @@ public final class JournalStore {
             JournalRows.put(operations, places, new JournalRows.Event(persistenceId, sequence, kind, content));
         }
 
-        /// Submits the write to the committer. Without events the future is complete at once.
+        /// Submits the write to the committer. Returns a completed future if there are no events.
         public CompletableFuture<Void> submit() {
             if (operations.count() == 0) {
                 return CompletableFuture.completedFuture(null);
@@ -103,7 +103,7 @@ public final class JournalStore {
             return sequence;
         }
 
-        /// [#SERIALIZED] or a [StorableEvent#recordTag].
+        /// Returns [#SERIALIZED] or a [StorableEvent#recordTag].
         public int kind() {
             return event.kind();
         }
@@ -133,7 +133,7 @@ public final class JournalStore {
         }
     }
 
-    /// The highest sequence number ever written, 0 if there is none.
+    /// Returns the highest sequence number ever written, or 0 if there is none.
     public CompletableFuture<Long> highestSequence(String persistenceId) {
         long[] highest = new long[1];
         return dataDirectory

@@ -9,43 +9,43 @@ import io.murmur.storage.rocks.Rows;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// How the data of a data directory is laid out: the number of lanes, fixed at the first start (`src/docs/formats.md`,
-/// "Data directory"). Afterwards the data directory decides, whatever is configured: a profile that is included later
-/// must not keep a node from starting.
+/// The file that stores the number of lanes of a data directory (`src/docs/formats.md`, "Data directory"). A lane is
+/// an actor that writes the changes of some partitions to its own journal.
 ///
-/// Which lane's journal tells of a partition depends on their number. With another one a lane would recover from
-/// journals that hold other partitions' events, and know nothing of its own.
+/// The number of lanes decides which journal holds the events of a partition. With a different number, a lane would
+/// recover the events of other partitions and miss its own. So the number is fixed at the first start. Later, the
+/// stored number overrides the configuration, so that including a profile cannot keep a node from starting.
 public final class LayoutFile {
 
-    /// Most lanes a node may have.
+    /// The maximum number of lanes of a node.
     public static final int LANES_MAX = 1024;
 
     private static final String NAME = "layout";
     private static final byte[] MAGIC = {'M', 'U', 'R', 'M', 'U', 'R', 'L', 'A'};
     private static final int FORMAT = 1;
     private static final String RESTORE =
-            ". Restore it from a backup; or move it away, too, and " + Remedy.REFILL + ".";
+            ". Restore it from a copy; or move it away, too, and " + Remedy.REFILL + ".";
 
     private LayoutFile() {}
 
-    /// Whether the data directory can be used with what is configured.
+    /// The result of comparing the data directory with the configuration.
     public sealed interface Verdict {
 
-        /// So many lanes it has; written down, and synced.
+        /// The data directory is usable, and its number of lanes is persisted.
         ///
-        /// @param warning a sentence if another number is configured; null otherwise
+        /// @param warning a message if a different number is configured, and null otherwise
         record Agreed(int lanes, @Nullable String warning) implements Verdict {}
 
-        /// The data directory must not be used like this.
+        /// The data directory must not be used in its current state.
         ///
-        /// @param sentence what does not fit and what to do
+        /// @param sentence a message that says what is wrong and what to do
         record Refused(String sentence) implements Verdict {}
     }
 
-    /// Fixes the number of lanes of a data directory without data, or returns what was fixed. To be asked at each
-    /// start, before the first persistent actor.
+    /// Returns the stored number of lanes. Stores `configured` first if the data directory is new. Must be called at
+    /// each start, before the first persistent actor starts.
     ///
-    /// @param configured the value of `murmur.storage.lanes`, 1 to [#LANES_MAX]
+    /// @param configured the value of `murmur.storage.lanes`, from 1 to [#LANES_MAX]
     public static Verdict lanes(DataDirectory dataDirectory, int configured) throws IOException {
         if (configured < 1 || configured > LANES_MAX) {
             return new Verdict.Refused("murmur.storage.lanes is " + configured + "; it must be from 1 to " + LANES_MAX
@@ -97,7 +97,7 @@ public final class LayoutFile {
         BytesReader in = new BytesReader(bytes);
         for (byte expected : MAGIC) {
             if (in.u8() != expected) {
-                throw new MalformedBytes("the file " + NAME + " does not begin like one");
+                throw new MalformedBytes("the file " + NAME + " has an invalid header");
             }
         }
         int format = in.u16();

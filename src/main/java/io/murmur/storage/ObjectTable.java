@@ -16,7 +16,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Reads objects and index rows. Thread-safe. A write becomes visible only after it is synced.
+/// Reads the stored objects and index rows of leaderless namespaces. An object holds the siblings and the context of
+/// one key. A write becomes visible only after it is synced. Thread-safe.
 public final class ObjectTable {
 
     private final Database database;
@@ -31,15 +32,16 @@ public final class ObjectTable {
         this.reading = reading;
     }
 
-    /// The same table for scans and checks: they bypass cached objects, and do not replace cached blocks.
+    /// Returns a view of this table for scans and checks. Its reads bypass the object cache and do not evict cached
+    /// blocks.
     public ObjectTable inPassing() {
         return new ObjectTable(database, Reading.ONCE);
     }
 
-    /// The encoded object of a key; null if there is none.
+    /// Returns the encoded object of a key, or null if there is none.
     ///
-    /// @throws StorageFailure also when the index contains the key but the object is missing: null would wrongly
-    ///     say that it was never written
+    /// @throws StorageFailure if the read fails, or if the index has the key but the object is missing. Null would
+    ///     then wrongly mean that the key was never written
     public byte @Nullable [] object(int partition, Key key) throws StorageFailure {
         byte[] place = Keys.object(partition, key);
         byte[] object = database.get(Family.OBJECTS, place, reading);
@@ -53,18 +55,18 @@ public final class ObjectTable {
         return object;
     }
 
-    /// Forgets the cached copy of an object whose stored row is damaged.
+    /// Removes an object from the cache. Called when its stored row is damaged.
     public void evict(int partition, Key key) throws StorageFailure {
         database.evictObject(Keys.object(partition, key));
     }
 
-    /// The index row of a key; null if there is none.
+    /// Returns the index row of a key, or null if there is none.
     public byte @Nullable [] indexRow(int partition, Key key) throws StorageFailure {
         return database.get(Family.INDEX, Keys.object(partition, key), reading);
     }
 
-    /// Passes the keys of `partition` with their index rows to `visitor`, sorted by hash from `fromHash` (unsigned)
-    /// on, until it returns false.
+    /// Passes the keys of `partition` and their index rows to `visitor` until it returns false. The keys are sorted
+    /// by unsigned hash, starting at `fromHash`.
     public void scan(int partition, long fromHash, RowVisitor visitor) throws StorageFailure {
         try (Rows rows = database.rows(Family.INDEX, reading)) {
             boolean more = true;
@@ -76,7 +78,7 @@ public final class ObjectTable {
         }
     }
 
-    /// An estimate of the size of all objects, as stored.
+    /// Returns an estimate of the stored size of all objects.
     public long bytes() {
         return database.bytes(Family.OBJECTS);
     }
@@ -87,13 +89,13 @@ public final class ObjectTable {
 
         /// Receives one key.
         ///
-        /// @param indexRow as stored
-        /// @return whether to continue
+        /// @param indexRow the encoded index row
+        /// @return whether to continue the scan
         boolean visit(Key key, byte[] indexRow);
     }
 
-    /// The keys that hold the live events of `actor` with counters from `from` to `to`, both inclusive; at most
-    /// `max`, sorted by counter.
+    /// Returns the keys that hold live events of the writer `actor`, by counter. Covers the counters `from` to `to`,
+    /// both inclusive, and returns at most `max` entries.
     public NavigableMap<Long, Key> dots(int partition, ActorId actor, long from, long to, int max)
             throws StorageFailure {
         NavigableMap<Long, Key> living = new TreeMap<>();
@@ -108,7 +110,7 @@ public final class ObjectTable {
         return living;
     }
 
-    /// The live events of one key according to the dot index. Reads all events of the partition.
+    /// Returns the dots (event ids) that the dot index lists for one key. Reads the dots of the whole partition.
     public List<Dot> dotsOf(int partition, Key key) throws StorageFailure {
         List<Dot> living = new ArrayList<>();
         try (Rows rows = database.rows(Family.DOTS, reading)) {

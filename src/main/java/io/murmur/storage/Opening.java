@@ -5,23 +5,23 @@ public sealed interface Opening {
 
     /// The data directory is open.
     ///
-    /// @param clean whether the node was stopped cleanly the last time; true for a new data directory
-    /// @param fresh whether it is new
-    /// @param lossAccepted whether data may be missing, the operator accepted that, and the incarnation is new
+    /// @param clean whether the node's last stop was clean; true for a new data directory
+    /// @param fresh whether the data directory is new
+    /// @param lossAccepted whether this start accepted a data loss and created a new incarnation
     record Opened(DataDirectory dataDirectory, boolean clean, boolean fresh, boolean lossAccepted) implements Opening {}
 
     /// The data directory must not be used in its current state.
     ///
-    /// @param sentence what happened, and what to do
+    /// @param sentence a message that says what happened and what to do
     record Refused(Reason reason, String sentence) implements Opening {}
 
     /// Why a data directory is refused.
     enum Reason {
-        /// Another process uses it.
+        /// Another process uses the directory.
         LOCKED,
-        /// It is a backup that lacks files: making or copying it was cut off.
+        /// The directory is an incomplete copy, because copying was interrupted.
         INCOMPLETE_BACKUP,
-        /// It was written by another version of Murmur.
+        /// Another version of Murmur wrote the directory.
         UNKNOWN_FORMAT,
         /// The identity file is missing or damaged.
         IDENTITY_LOST,

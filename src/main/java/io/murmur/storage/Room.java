@@ -1,11 +1,11 @@
 package io.murmur.storage;
 
-/// How much room a disk has.
+/// The free space of a disk, compared with the configured reserve.
 public enum Room {
-    /// More than the reserve.
+    /// More than the reserve is free.
     ENOUGH,
-    /// The reserve is being used: writes of clients are refused.
+    /// Part of the reserve is in use. Writes of clients are rejected.
     RESERVE,
-    /// Only the last quarter of the reserve, which is left for running flushes and compactions.
+    /// At most a quarter of the reserve is free. This space is left for running flushes and compactions.
     NONE
 }

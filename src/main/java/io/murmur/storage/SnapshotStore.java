@@ -18,7 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// The snapshots of a data directory, one row with a checksum each. Thread-safe.
+/// Stores the snapshots of persistent actors in a data directory. Each snapshot is one row with a checksum.
+/// Thread-safe.
 public final class SnapshotStore {
 
     private static final int HEADER_BYTES = Long.BYTES + Integer.BYTES;
@@ -30,10 +31,10 @@ public final class SnapshotStore {
         this.dataDirectory = dataDirectory;
     }
 
-    /// The last event that a snapshot includes, and when it was taken (wall milliseconds).
+    /// The sequence number of the last event that a snapshot includes, and the wall-clock time at which it was taken.
     public record Taken(long sequence, long millis) {}
 
-    /// A snapshot.
+    /// The serialized content of a snapshot, with its sequence number and time.
     public static final class Stored {
         private final Taken taken;
         private final byte[] content;
@@ -75,11 +76,11 @@ public final class SnapshotStore {
         return dataDirectory.submit(WriteRequest.of(operations, ChainPlaces.NONE, true));
     }
 
-    /// The newest intact snapshot within the bounds; empty if there is none.
+    /// Returns the newest intact snapshot within the bounds, or empty if there is none.
     ///
-    /// A damaged snapshot is skipped if the journal still holds every event after the older one that is found
-    /// instead. Otherwise the future fails with a [StorageFailure], because a replay with a gap would produce a
-    /// wrong state.
+    /// A damaged snapshot is skipped if the journal still holds every event after the older snapshot that is used
+    /// instead. Otherwise the future fails with a [StorageFailure], because a replay with a gap would produce a wrong
+    /// state.
     public CompletableFuture<Optional<Stored>> newest(String persistenceId, Bounds bounds) {
         List<Stored> found = new ArrayList<>(1);
         return dataDirectory
@@ -116,7 +117,8 @@ public final class SnapshotStore {
         return null;
     }
 
-    /// Without a damaged snapshot nothing needs to be checked.
+    /// Checks that the journal still has the events after sequence number `behind`. The check is needed only if a
+    /// damaged snapshot was skipped.
     private void requireEvents(String persistenceId, long behind, long damaged) throws StorageFailure {
         if (damaged == NONE) {
             return;
@@ -134,12 +136,12 @@ public final class SnapshotStore {
         }
     }
 
-    /// Whether the checksum of a snapshot row is right.
+    /// Returns whether the checksum of a snapshot row is correct.
     static boolean isWhole(byte[] row) {
         return read(0, row) != null;
     }
 
-    /// The snapshot in a row; null if the row is damaged.
+    /// Decodes a snapshot row. Returns null if the row is damaged.
     private static @Nullable Stored read(long sequence, byte[] row) {
         if (row.length < HEADER_BYTES) {
             return null;
@@ -172,7 +174,7 @@ public final class SnapshotStore {
             for (; rows.isValid() && Arrays.compareUnsigned(rows.key(), behind) <= 0; rows.next()) {
                 long sequence = Keys.sequenceOf(rows.key());
                 byte[] row = rows.value();
-                // A row that is too short to contain the time is deleted with those of its sequence number.
+                // A row that is too short to contain a time is selected by its sequence number alone.
                 long millis = row.length < Long.BYTES ? bounds.fromMillis() : new BytesReader(row).i64();
                 if (bounds.include(new Taken(sequence, millis))) {
                     operations.delete(Family.SNAPSHOTS, rows.key());

@@ -11,25 +11,28 @@ import java.util.function.LongPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gives the space of deleted keys back to the file system once a disk is down to its reserve. It goes on for some
-/// minutes after the shortage, since the first freed bytes end that before most deletions are flushed. Thread-safe.
+/// Returns the space of deleted keys to the file system when the free disk space falls to the reserve. Thread-safe.
+///
+/// The work continues for some minutes after the shortage, because the first freed bytes end the shortage before most
+/// deletions are flushed.
 public final class SpaceReclaimer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SpaceReclaimer.class);
     private static final long PERIOD_MILLIS = 2_000;
     private static final int ROUNDS_AFTER_SHORTAGE = 90;
 
-    /// Each round flushes, so rounds are rarer while clients write.
+    /// After a shortage, only one in this number of rounds does work. Each round flushes, which is costly while
+    /// clients write.
     private static final int EVERY_AFTER_SHORTAGE = 10;
 
-    /// A database on the disk.
+    /// A database whose space can be reclaimed.
     @FunctionalInterface
     public interface Store {
 
-        /// Does one bounded piece of work. Blocks.
+        /// Does a bounded amount of work. Blocks.
         ///
-        /// @param fits whether the disk has room for so many bytes
-        /// @return false if there was nothing to do, or no room for it
+        /// @param fits tests whether the disk has space for a given number of bytes
+        /// @return false if there was nothing to do, or not enough space to do it
         boolean reclaim(LongPredicate fits) throws IOException;
     }
 
@@ -46,12 +49,12 @@ public final class SpaceReclaimer implements AutoCloseable {
         var _ = thread.scheduleWithFixedDelay(this::run, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /// Reclaims space from this database, too.
+    /// Adds a database whose space is reclaimed during a shortage.
     public void add(Store store) {
         stores.add(store);
     }
 
-    /// The same, and also without a shortage for as long as the database has many deletions.
+    /// Adds a database whose space is reclaimed during a shortage, and also whenever `hasManyDeletions` is true.
     public void add(Store store, BooleanSupplier hasManyDeletions) {
         add(store);
         eager.add(fits -> hasManyDeletions.getAsBoolean() && store.reclaim(fits));
@@ -77,7 +80,7 @@ public final class SpaceReclaimer implements AutoCloseable {
         }
     }
 
-    /// Starts no further work. A database waits for a running step when it is closed.
+    /// Stops scheduling work, without waiting. Closing a database waits for its running step.
     @Override
     public void close() {
         thread.shutdown();

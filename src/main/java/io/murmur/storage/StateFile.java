@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A file with state that the node can do without. It is always replaced as a whole. If it cannot be read or written,
-/// this is logged and the node continues. Thread-safe.
+/// A file with state that is useful to the node but not essential. The file is always replaced as a whole. If it
+/// cannot be read or written, the node logs the error and continues. Thread-safe.
 public final class StateFile<T> {
 
     private static final Logger LOG = LoggerFactory.getLogger(StateFile.class);
@@ -21,10 +21,10 @@ public final class StateFile<T> {
     private final LastingTrouble trouble = new LastingTrouble();
     private final AtomicReference<@Nullable T> waiting = new AtomicReference<>();
 
-    /// The format of the state.
+    /// The encoding of the state.
     ///
-    /// @param none the state if there is no file
-    /// @param loss what follows if the file cannot be read, as the second half of a sentence
+    /// @param none the state to use if the file is missing or unreadable
+    /// @param loss the consequence of an unreadable file. It completes the log message "... cannot be read, so ..."
     public record Form<T>(T none, Function<T, byte[]> encode, Function<byte[], T> decode, String loss) {}
 
     public StateFile(DurableFile file, Form<T> form) {
@@ -32,7 +32,7 @@ public final class StateFile<T> {
         this.form = form;
     }
 
-    /// The last stored state.
+    /// Returns the last stored state, or the default state if the file is missing or unreadable.
     public synchronized T read() {
         try {
             byte[] kept = file.read();
@@ -48,7 +48,7 @@ public final class StateFile<T> {
         keep(value, () -> {});
     }
 
-    /// The same, and runs `then` when the write has succeeded or its failure is logged.
+    /// Stores `value` asynchronously, and runs `then` after the write has succeeded or its failure has been logged.
     public void keep(T value, Runnable then) {
         waiting.set(value);
         Thread.ofVirtual().name("murmur-keeps-" + file.path().getFileName()).start(() -> {
@@ -68,7 +68,7 @@ public final class StateFile<T> {
         } catch (IOException failed) {
             failure = FileTrouble.sentence(failed);
         }
-        // Some files are written every few seconds, and a full disk stays full for long.
+        // Limit the log messages: some files are written every few seconds, and a disk can stay full for a long time.
         switch (trouble.note(failure != null, System.nanoTime())) {
             case NONE -> {}
             case BEGAN, LASTS -> LOG.warn("{} cannot be written, and is tried again: {}", file.path(), failure);

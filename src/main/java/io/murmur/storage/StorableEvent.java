@@ -3,10 +3,10 @@ package io.murmur.storage;
 /// An event that provides its own bytes and table rows, and so bypasses Pekko's serialization.
 public interface StorableEvent {
 
-    /// Identifies the format of the record: 1 to 255.
+    /// Returns the tag that identifies the format of the record, from 1 to 255.
     int recordTag();
 
-    /// The bytes for the journal.
+    /// Returns the bytes to store in the journal.
     byte[] record();
 
     /// Writes the rows that the event changes.
@@ -18,6 +18,6 @@ public interface StorableEvent {
     /// @param nanos monotonic time
     default void writeBegins(long nanos) {}
 
-    /// Whether the event must be synced before it is reported as durable.
+    /// Returns whether the event must be synced before it is reported as durable.
     boolean synced();
 }

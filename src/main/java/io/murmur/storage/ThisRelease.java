@@ -6,7 +6,7 @@ import com.typesafe.config.ConfigFactory;
 /// The release of the running program.
 final class ThisRelease {
 
-    /// The commit that it was built from, as `murmur --version` prints it.
+    /// The commit that the program was built from, as `murmur --version` prints it.
     static final String NAME = name();
 
     private ThisRelease() {}

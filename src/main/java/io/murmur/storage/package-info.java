@@ -1,13 +1,18 @@
-/// One node's data directory: the identity file beside one RocksDB database, and the one committer that writes to it.
+/// The data directory of a node: an identity file, a RocksDB database, and the single thread that writes to the
+/// database. [DataDirectory] is the entry point. It opens a directory, or reports why the directory cannot be used.
 ///
-/// Everything durable goes through [Committer]: what waits becomes one RocksDB write, synced once (group commit
-/// without a timer). A journal record and the rows it causes are in the same write, so the table never runs ahead of
-/// the journal or behind it, and cutting the journal off is always safe. [DataDirectory] is the entry: it opens a
-/// folder or says why not.
+/// All writes to the database go through [Committer]. It combines the queued requests into one RocksDB write and
+/// syncs once (group commit without a timer). A journal record and the rows that it changes are in the same write. So
+/// the tables always match the journal, and truncating the journal is always safe.
 ///
-/// Invariants: nothing is reported durable before its sync returned; a failed write is never tried again; a hole in
-/// the log before synced data is never passed over. What is not here: what the bytes of rows mean
-/// (`leaderless.replica.event`, `leaderless.value`), the actors that persist (`actor.replica`).
+/// Invariants:
+///
+/// - A write is reported as durable only after its sync has returned.
+/// - A failed write is never retried.
+/// - A gap in the log before synced data is never ignored.
+///
+/// The contents of rows are defined in `leaderless.replica.event` and `leaderless.value`. The persistent actors are
+/// in `actor.replica`.
 @NullMarked
 package io.murmur.storage;
 

@@ -9,20 +9,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
-/// The room that a backup needs on its disk.
+/// The disk space that a copy of a data directory needs.
 ///
-/// @param target where the backup goes
-/// @param disk as the system calls it, with the free bytes that this process may use
-/// @param neededBytes of whole blocks
+/// @param target the directory of the copy
+/// @param disk the file system that holds `target`
+/// @param neededBytes the required space, with each file rounded up to whole blocks
 public record BackupRoom(Path target, FileStore disk, long neededBytes) {
 
     private static final double MEBI = 1 << 20;
-    /// The manifest, and the folders.
+    /// The number of extra blocks for the manifest and the directories.
     private static final int BLOCKS_MORE = 4;
 
     private static final int BYTES_PER_FILE_IN_MANIFEST = 64;
 
-    /// The room for a copy of `files` in `target`, which need not exist.
+    /// Computes the space needed to copy `files` to `target`, which need not exist yet.
     public static BackupRoom of(Path target, List<Path> files) throws IOException {
         Path existing = target;
         while (!Files.exists(existing)) {
@@ -45,22 +45,23 @@ public record BackupRoom(Path target, FileStore disk, long neededBytes) {
         }
     }
 
-    /// Compares the room that is needed with what is free.
+    /// Checks that the disk has enough free space.
     ///
-    /// @throws IOException when there is not enough, with a sentence for the operator
+    /// @throws IOException if it does not, with a message for the operator
     public void check() throws IOException {
-        // Some file systems of networks do not know their size.
+        // Some network file systems report a total size of 0.
         if (disk.getTotalSpace() > 0 && disk.getUsableSpace() < neededBytes) {
-            throw new IOException("the backup " + target + " was not begun: " + shortage());
+            throw new IOException("the copy " + target + " was not begun: " + shortage());
         }
     }
 
-    /// The failure of a copy that has been deleted, with the room that it needs if it was for lack of it.
+    /// Returns the exception to report for a copy that failed and was deleted. If the disk was full, the message also
+    /// says how much space is needed.
     public IOException explain(IOException failed) {
         String reason = String.valueOf(failed.getMessage());
         return FileTrouble.isLackOfRoom(failed)
                 ? new IOException(
-                        reason + ". The backup " + target + " was not finished, and what was copied is deleted: "
+                        reason + ". The copy " + target + " was not finished, and what was copied is deleted: "
                                 + shortage(),
                         failed)
                 : failed;
@@ -74,7 +75,7 @@ public record BackupRoom(Path target, FileStore disk, long neededBytes) {
             free = "an unknown number of";
         }
         return "it needs " + mebibytes(neededBytes) + " MiB, and its disk (" + disk + ") has " + free
-                + " MiB free. Make room, or name a folder on another disk";
+                + " MiB free. Free some space, or name a directory on another disk";
     }
 
     private static String mebibytes(long bytes) {

@@ -9,8 +9,9 @@ import io.murmur.storage.rocks.Keys;
 import io.murmur.storage.rocks.Rows;
 import java.util.function.Predicate;
 
-/// Reads a whole database and verifies it: every block, every row, and the checksums of journal records and snapshots.
-/// Those are computed before a block is written, so they detect damage that block checksums do not.
+/// Reads a whole database and verifies every block, every row, and the checksums of journal records and snapshots.
+/// Records and snapshots get their checksums before a block is written, so these checksums detect damage that block
+/// checksums miss.
 public final class DatabaseCheck {
 
     private DatabaseCheck() {}
@@ -23,10 +24,10 @@ public final class DatabaseCheck {
     /// @param snapshots number of snapshots
     public record Content(long chain, long keys, long records, long snapshots) {}
 
-    /// Verifies everything.
+    /// Verifies the database and counts its contents.
     ///
-    /// @param wholeSnapshot verifies the row of a snapshot
-    /// @throws StorageFailure naming what is damaged
+    /// @param wholeSnapshot tests whether the row of a snapshot is intact
+    /// @throws StorageFailure if the database is damaged. The message says where
     public static Content of(Database database, Predicate<byte[]> wholeSnapshot) throws StorageFailure {
         database.verify();
         long keys = count(database, Family.OBJECTS, (_, _) -> true);
@@ -44,7 +45,7 @@ public final class DatabaseCheck {
         return new Content(chain == null ? 0 : new BytesReader(chain).i64(), keys, records, snapshots);
     }
 
-    /// Verifies one row, and tells whether to count it.
+    /// Verifies one row, and returns whether to count it.
     private interface Judge {
         boolean counts(byte[] key, byte[] row) throws StorageFailure;
     }

@@ -8,16 +8,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The list of the files of a backup with their checksums (`src/docs/formats.md`, "Manifest of a copy"). It is written
-/// last, in place of one that says that the backup is not complete.
+/// The list of the files in a copy of a data directory, with their checksums (`src/docs/formats.md`, "Manifest of a
+/// copy"). It is written last, and replaces a manifest that marks the copy as incomplete.
 ///
-/// @param chain chain number of the last write in the database
-/// @param files sorted by name
+/// @param chain the chain number of the last write in the database
+/// @param files the files, sorted by name
 public record Manifest(NodeId node, long incarnation, long chain, List<Entry> files) {
 
     public static final int FORMAT = 1;
 
-    /// The format of a manifest that is written before the first file: the backup is not complete.
+    /// The format number that marks a copy as incomplete. A manifest with this number is written before the first
+    /// file.
     public static final int FORMAT_OF_BEGUN = 0;
 
     private static final byte[] MAGIC = {'M', 'U', 'R', 'M', 'U', 'R', 'B', 'K'};
@@ -27,10 +28,10 @@ public record Manifest(NodeId node, long incarnation, long chain, List<Entry> fi
         files = List.copyOf(files);
     }
 
-    /// One file.
+    /// One file of the copy.
     ///
-    /// @param name relative to the backup, with slashes
-    /// @param checksum CRC32C of its content
+    /// @param name the path relative to the copy, with forward slashes
+    /// @param checksum the CRC32C of the file's content
     public record Entry(String name, long bytes, int checksum) {}
 
     public byte[] encode() {
@@ -49,14 +50,14 @@ public record Manifest(NodeId node, long incarnation, long chain, List<Entry> fi
         return out.toByteArray();
     }
 
-    /// The manifest of a backup that is being made.
+    /// Returns the encoded manifest that marks a copy as incomplete.
     public static byte[] begun() {
         return new BytesWriter(16).raw(MAGIC).u16(FORMAT_OF_BEGUN).toByteArray();
     }
 
-    /// The format version of an encoded manifest.
+    /// Returns the format version of an encoded manifest.
     ///
-    /// @throws MalformedBytes when `bytes` are not a manifest
+    /// @throws MalformedBytes if `bytes` are not a manifest
     public static int formatOf(byte[] bytes) {
         return header(bytes).u16();
     }
@@ -65,7 +66,7 @@ public record Manifest(NodeId node, long incarnation, long chain, List<Entry> fi
         BytesReader in = new BytesReader(bytes);
         for (byte expected : MAGIC) {
             if (in.u8() != expected) {
-                throw new MalformedBytes("the manifest of the backup does not begin like one");
+                throw new MalformedBytes("the manifest of the copy has an invalid header");
             }
         }
         return in;

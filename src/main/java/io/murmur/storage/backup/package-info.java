@@ -1,5 +1,5 @@
-/// Verification of backups: [Manifest] lists the files, [DatabaseCheck] reads every row. [io.murmur.storage.Backup] is
-/// the entry.
+/// Supports offline copies of a data directory, which [io.murmur.storage.Backup] makes and verifies. [Manifest] lists
+/// the files of a copy, and [DatabaseCheck] reads every row.
 @NullMarked
 package io.murmur.storage.backup;
 

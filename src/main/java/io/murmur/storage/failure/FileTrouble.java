@@ -6,26 +6,27 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 
-/// Describes I/O errors of files. The messages of Java's exceptions often contain only the path.
+/// Turns I/O exceptions into messages for operators. Java's own messages often contain only the path.
 public final class FileTrouble {
 
     private FileTrouble() {}
 
-    /// A message that names the file, the problem, and who can solve it.
+    /// Returns a message that names the file and the problem.
     public static String sentence(Throwable failure) {
         return switch (failure) {
             case AccessDeniedException denied ->
                 denied.getFile() + ": permission denied for user " + System.getProperty("user.name")
-                        + "; let this user have it (chown), or start as the user who has";
+                        + "; give this user access (chown), or start as a user that has access";
             case NoSuchFileException missing -> missing.getFile() + " does not exist";
-            case FileAlreadyExistsException file -> file.getFile() + " is there, but is no folder";
-            case NotDirectoryException file -> file.getFile() + " is no folder";
+            case FileAlreadyExistsException file -> file.getFile() + " exists, but is not a directory";
+            case NotDirectoryException file -> file.getFile() + " is not a directory";
             case FileSystemException other when other.getReason() != null -> other.getFile() + ": " + other.getReason();
             default -> failure.getMessage() == null ? failure.toString() : failure.getMessage();
         };
     }
 
-    /// Whether `failure` came from a full disk, or from a user's quota. It ends when somebody makes room.
+    /// Returns whether `failure` was caused by a full disk or an exceeded quota. Such a failure ends when space is
+    /// freed.
     public static boolean isLackOfRoom(Throwable failure) {
         String message = String.valueOf(failure.getMessage());
         return message.contains("No space left")

@@ -2,15 +2,15 @@ package io.murmur.storage.failure;
 
 import java.util.concurrent.TimeUnit;
 
-/// Decides when the log tells of a trouble that may last: when it begins, rarely while it lasts, and when it has ended.
-/// Thread-safe.
+/// Limits the log messages about a problem that may last. The problem is logged when it begins, once an hour while it
+/// lasts, and when it ends. Thread-safe.
 public final class LastingTrouble {
 
     private static final long REMINDER_NANOS = TimeUnit.HOURS.toNanos(1);
-    /// One that comes and goes is told of once a minute.
+    /// The minimum time between two messages about a problem that comes and goes.
     private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /// What to tell.
+    /// The change to log, if any.
     public enum News {
         NONE,
         BEGAN,
@@ -22,9 +22,9 @@ public final class LastingTrouble {
     private boolean hasTold;
     private long toldNanos;
 
-    /// Notes whether there is trouble, and returns what to tell of it.
+    /// Records whether the problem currently exists, and returns what to log.
     ///
-    /// @param nanos monotonic time
+    /// @param nanos the current monotonic time
     public synchronized News note(boolean isThere, long nanos) {
         long since = nanos - toldNanos;
         boolean isNews = isThere != isKnown && (!hasTold || since >= PAUSE_NANOS);

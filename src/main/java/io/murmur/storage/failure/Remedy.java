@@ -1,19 +1,19 @@
 package io.murmur.storage.failure;
 
-/// Instructions for operators with a damaged data directory, used in all error messages about one.
+/// The advice that error messages give to the operator of a damaged data directory.
 public final class Remedy {
 
-    /// The other nodes hold copies of the data.
+    /// The advice to fetch the data from the replicas on other nodes.
     public static final String REFILL = "move its folder db away and start the node once with --accept-loss, so that it"
             + " fetches everything from the others";
 
-    /// The same where a backup is another option.
-    public static final String REFILL_OR_RESTORE = REFILL + "; or put a backup in its place";
+    /// Like [#REFILL], with the alternative of restoring a copy of the data directory.
+    public static final String REFILL_OR_RESTORE = REFILL + "; or put a copy in its place";
 
-    /// For a data directory that cannot be mended. Others know this node by its lost identity, so a blank data
-    /// directory alone is not enough.
+    /// The advice for a data directory that cannot be repaired. An empty data directory alone is not enough, because
+    /// other nodes know this node by the identity that was lost.
     public static final String RESTORE =
-            "put a whole backup in its place, and start the node once with --accept-loss; or give it up with murmur"
+            "put a complete copy in its place, and start the node once with --accept-loss; or give it up with murmur"
                     + " recover, which names the nodes that are left, and start this one with an empty data directory";
 
     private Remedy() {}

@@ -5,13 +5,13 @@ import java.util.List;
 
 /// An operation of the database failed.
 ///
-/// After a failed write the node must stop. Only recovery of the log can tell what the disk holds. A second sync may
-/// report success although the kernel has dropped the data.
+/// After a failed write the node must stop, because only recovery of the log can find out what the disk holds. A
+/// retried sync may report success although the kernel has dropped the data.
 public final class StorageFailure extends IOException {
 
     private static final long serialVersionUID = 1L;
 
-    /// Messages of the operating system that do not mean damaged data.
+    /// The error messages of the operating system that do not indicate damaged data.
     private static final List<String> OF_SYSTEM =
             List.of("ermission denied", "No space left on device", "Read-only file system", "Too many open files");
 
@@ -23,7 +23,7 @@ public final class StorageFailure extends IOException {
         super(what);
     }
 
-    /// Whether the operating system refused the operation, while the data may be intact.
+    /// Returns whether the operating system rejected the operation. The data may then be intact.
     public boolean isOfSystem() {
         String message = String.valueOf(getMessage());
         return OF_SYSTEM.stream().anyMatch(message::contains);

@@ -1,4 +1,4 @@
-/// Errors of disks and files, described by their cause and what to do.
+/// Exceptions for disk and file errors, and messages that give their cause and their remedy.
 @NullMarked
 package io.murmur.storage.failure;
 

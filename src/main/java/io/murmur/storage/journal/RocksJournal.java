@@ -38,8 +38,8 @@ public final class RocksJournal extends AsyncWriteJournal {
             SerializationExtension.get(context().system());
     private final ExtendedActorSystem system = (ExtendedActorSystem) context().system();
 
-    /// All events of one call are written together. They belong to one actor; if an earlier part failed and a later
-    /// one succeeded, its journal would have a gap.
+    /// Writes all events of the call in one atomic write. The events belong to one actor, whose journal would have a
+    /// gap if an earlier part failed and a later part succeeded.
     @Override
     public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(Iterable<AtomicWrite> messages) {
         List<Optional<Exception>> verdicts = new ArrayList<>();
@@ -113,8 +113,9 @@ public final class RocksJournal extends AsyncWriteJournal {
                 journal.replay(persistenceId, range, record -> replay.accept(recovered(persistenceId, record))));
     }
 
-    /// Reports the same writer id for all events. A journal never has two writers, and records do not store who wrote
-    /// them. With different ids, Pekko's replay filter would drop events that it attributes to an older writer.
+    /// Decodes a journal record, and gives all events the same writer id. A journal never has two writers, so records
+    /// do not store a writer. With different ids, Pekko's replay filter would drop the events that it attributes to
+    /// an older writer.
     private PersistentRepr recovered(String persistenceId, JournalStore.Recovered record) {
         if (record.kind() == JournalStore.SERIALIZED) {
             PersistentRepr event = serialization

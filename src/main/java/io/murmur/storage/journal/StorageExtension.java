@@ -9,8 +9,8 @@ import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Extension;
 import org.jspecify.annotations.Nullable;
 
-/// Gives the journal and snapshot plug-ins of an actor system its data directory, and the decoders of its events.
-/// Thread-safe.
+/// The Pekko extension through which the journal and snapshot plug-ins find the data directory and the event decoders
+/// of their actor system. Thread-safe.
 public final class StorageExtension implements Extension {
 
     private static final Id ID = new Id();

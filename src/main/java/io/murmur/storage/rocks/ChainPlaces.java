@@ -2,8 +2,8 @@ package io.murmur.storage.rocks;
 
 import java.util.Arrays;
 
-/// Positions in encoded write operations where the committer fills in the chain number, which is not known when they
-/// are encoded.
+/// The byte offsets in encoded write operations at which the [Committer] fills in the chain number. That number is
+/// not known yet when the operations are encoded.
 public final class ChainPlaces {
 
     public static final ChainPlaces NONE = new ChainPlaces();

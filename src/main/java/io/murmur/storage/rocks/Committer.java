@@ -12,21 +12,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// The only writer of a data directory (group commit). One thread takes all queued requests, writes them as one
-/// RocksDB batch, syncs once, and then completes their futures.
+/// The only writer of a data directory's database (group commit). One thread takes all queued requests, writes them
+/// as one RocksDB batch, syncs once, and then completes their futures. [#submit] is thread-safe and keeps the order
+/// of each submitter's requests.
 ///
-/// States:
-/// - Running -> Failed: a write failed. All queued requests fail, nothing is written any more, and the node is
-///   told to
-///   stop.
-/// - Running -> Closed: after all queued requests are written.
+/// State changes:
 ///
-/// If a batch does not fit on the disk, all of its requests are refused before any is written; later batches
-/// are not affected. [#submit] is thread-safe, and keeps the order of each submitter.
+/// - Running -> Failed: a write failed. All queued requests fail, nothing more is written, and the node must stop.
+/// - Running -> Closed: [#close] was called, and all queued requests are written.
 ///
-/// Every batch has a chain number, one higher than the last. The batch also stores the highest chain number
-/// that was on the disk when it was built. With these two numbers [LogAudit] can distinguish a log with lost
-/// writes from one whose last writes were never synced.
+/// If a batch does not fit on the disk, all of its requests are rejected and none is written. Later batches are not
+/// affected.
+///
+/// Every batch has a *chain number*, which is one higher than that of the previous batch. The batch also stores the
+/// highest chain number that was on disk when it was built. With these two numbers, [LogAudit] can distinguish a log
+/// that lost writes from a log whose last writes were never synced.
 public final class Committer implements AutoCloseable {
 
     private static final int BATCH_REQUESTS_MAX = 1024;
@@ -36,7 +36,7 @@ public final class Committer implements AutoCloseable {
     private final CommitterRules rules;
     private final BlockingQueue<WriteRequest> waiting;
     private final StorageCounters counters;
-    /// Why no requests are accepted any more: a failure, or the close. Null while running.
+    /// The reason why requests are rejected: a failure, or that the committer is closed. Null while it runs.
     private final AtomicReference<@Nullable StorageFailure> ended = new AtomicReference<>();
     private final WriteOperations batch = new WriteOperations(1 << 16);
     private final WriteRequest close = WriteRequest.barrier();
@@ -45,6 +45,8 @@ public final class Committer implements AutoCloseable {
     private volatile long chain;
     private volatile long syncedChain;
 
+    /// Creates a committer that is not started yet.
+    ///
     /// @param chain the chain number of the last write in the database
     public Committer(BatchWriter database, long chain, StorageCounters counters, CommitterRules rules) {
         this.database = database;
@@ -74,18 +76,18 @@ public final class Committer implements AutoCloseable {
         if (reason != null) {
             request.done().completeExceptionally(reason);
         } else if (ended.get() != null) {
-            // The request was queued after the thread had ended. Without this it would wait for ever.
+            // The committer ended while the request was being queued. The request would otherwise wait forever.
             failAllWaiting();
         }
         return request.done();
     }
 
-    /// The chain number of the last write.
+    /// Returns the chain number of the last write.
     public long chain() {
         return chain;
     }
 
-    /// The highest chain number that is on the disk together with all writes before it.
+    /// Returns the highest chain number up to which all writes are on disk.
     public long syncedChain() {
         return syncedChain;
     }
@@ -233,7 +235,7 @@ public final class Committer implements AutoCloseable {
     public void close() {
         try {
             while (ended.get() == null && !waiting.offer(close, 100, TimeUnit.MILLISECONDS)) {
-                // The queue is full. The committer will make room, or end.
+                // The queue is full. Retry until the committer has taken a request or has ended.
             }
             thread.join();
         } catch (InterruptedException stopped) {

@@ -5,11 +5,11 @@ import io.murmur.storage.failure.StorageFailure;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
-/// Settings of a committer.
+/// The settings of a [Committer].
 ///
-/// @param queueMax maximum number of queued requests
-/// @param hasRoomFor whether the disk has room for a write of so many bytes; asked before each write
-/// @param safeguards all of them in production
-/// @param fatal called once, on the committer's thread, when a write failed: the node must stop at once
+/// @param queueMax the maximum number of queued requests
+/// @param hasRoomFor tests whether the disk has space for a given number of bytes; called before each write
+/// @param safeguards the enabled safety rules. Only tests disable any
+/// @param fatal called once, on the committer's thread, when a write has failed. The node must then stop at once
 public record CommitterRules(
         int queueMax, LongPredicate hasRoomFor, Safeguards safeguards, Consumer<StorageFailure> fatal) {}

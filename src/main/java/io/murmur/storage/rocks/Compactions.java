@@ -15,14 +15,15 @@ import org.rocksdb.Status;
 
 /// Frees the space of deleted rows on a disk that is nearly full.
 ///
-/// RocksDB frees it only when a compaction brings a deletion down to the old row, and starts compactions only because
-/// of further writes. Its compaction of a whole range may need gigabytes at once. So this class moves deletions down
-/// one level at a time, in steps that fit on the disk even if they free nothing.
+/// RocksDB frees this space only when a compaction moves a deletion down to the level of the old row, and only
+/// further writes trigger compactions. A manual compaction of a whole range may need gigabytes at once. So this class
+/// moves deletions down one level at a time, in steps that fit on the disk even if they free nothing.
 public final class Compactions {
 
     private static final long BOTTOM_FILE_BYTES = 64L << 20;
 
-    /// Small files overlap few files of the next level, which keeps the next step small.
+    /// The size of output files above the bottom level. A small file overlaps few files of the next level, which
+    /// keeps the next step small.
     private static final long UPPER_FILE_BYTES = 4L << 20;
 
     private record Step(List<LiveFileMetaData> inputs, int level) {
@@ -34,10 +35,10 @@ public final class Compactions {
 
     private Compactions() {}
 
-    /// Runs one compaction, the lowest one first. Blocks.
+    /// Runs one compaction, and prefers the files closest to the bottom level. Blocks.
     ///
-    /// @param fits whether the disk has room for so many bytes
-    /// @return false if there is no deletion to move, or no room for that
+    /// @param fits tests whether the disk has space for a given number of bytes
+    /// @return false if there is no deletion to move, or not enough space to move one
     public static boolean step(RocksDB rocks, ColumnFamilyHandle family, LongPredicate fits) throws RocksDBException {
         byte[] name = family.getName();
         List<LiveFileMetaData> files = rocks.getLiveFilesMetaData().stream()
@@ -55,7 +56,7 @@ public final class Compactions {
         return step != null && run(rocks, family, step, step.level() == bottom ? BOTTOM_FILE_BYTES : UPPER_FILE_BYTES);
     }
 
-    /// The files of level 0 overlap each other, so they move together.
+    /// Returns the compaction that moves `file` down. The files of level 0 overlap each other, so they move together.
     private static Step stepOf(LiveFileMetaData file, List<LiveFileMetaData> all, int bottom) {
         List<LiveFileMetaData> upper =
                 file.level() == 0 ? all.stream().filter(one -> one.level() == 0).toList() : List.of(file);
@@ -87,7 +88,7 @@ public final class Compactions {
             Status.Code code =
                     failed.getStatus() == null ? null : failed.getStatus().getCode();
             if (code == Status.Code.Aborted || code == Status.Code.InvalidArgument) {
-                // A compaction of RocksDB's own has taken one of the files meanwhile.
+                // An automatic compaction has taken one of the files in the meantime.
                 return false;
             }
             throw failed;

@@ -34,14 +34,15 @@ import org.rocksdb.WriteBufferManager;
 import org.rocksdb.WriteOptions;
 
 /// The RocksDB database of a data directory, with its options and column families. Thread-safe. Closing waits for
-/// running reads; later ones fail.
+/// running reads, and later reads fail.
 ///
 /// RocksDB recovers its write-ahead log up to the first damage ("point in time"), because an incomplete end is normal
-/// after a power failure. [LogAudit] checks before that no synced write lies behind that point. Log files are reused:
-/// syncing a file whose blocks exist costs half as much as syncing one that grows.
+/// after a power failure. [LogAudit] first checks that no synced write comes after that point. Log files are reused,
+/// because syncing a file whose blocks exist costs half as much as syncing a file that grows.
 ///
-/// The options suit a small cache. Indexes and filters are split into blocks that are cached one by one, since the
-/// index of a large table takes half a MiB and might not fit as a whole. For the same reason the cache has few shards.
+/// The options suit a small cache. Indexes and filters are split into blocks that are cached separately, because the
+/// index of a large table takes half a MiB and might not fit as a whole. For the same reason the cache has few
+/// shards.
 public final class Database implements BatchWriter, AutoCloseable {
 
     private static final int FILTER_BITS = 10;
@@ -49,18 +50,18 @@ public final class Database implements BatchWriter, AutoCloseable {
     private static final int BLOCK_BYTES = 8 * 1024;
     private static final int METADATA_BLOCK_BYTES = 4 * 1024;
     private static final long MEMTABLE_BYTES = 16L << 20;
-    /// Equal to what a flush of all memtables writes at once. With a much larger base level, a small database would be
-    /// rewritten as a whole by each compaction.
+    /// The size of the base level, which equals one flush of all memtables. With a much larger base level, each
+    /// compaction would rewrite a small database completely.
     private static final long LEVEL_BASE_BYTES = 4 * MEMTABLE_BYTES;
     private static final int RECYCLED_LOGS = 4;
-    /// Four shards. With RocksDB's default, each shard of a small cache would have less than a MiB.
+    /// Gives the cache four shards. With RocksDB's default, each shard of a small cache would have less than a MiB.
     private static final int CACHE_SHARD_BITS = 2;
 
-    /// In this share of the block cache, indexes and filters are evicted last.
+    /// The share of the block cache in which indexes and filters are evicted last.
     private static final double METADATA_CACHE_SHARE = 0.5;
 
-    /// With malloc's header, a block of a memtable then fills exactly one huge page. An insert visits some twenty
-    /// places in the memtable, and with small pages nearly each visit misses the TLB.
+    /// The size of a memtable block, chosen so that the block and malloc's header fill exactly one huge page. An
+    /// insert touches about twenty addresses in the memtable, and with small pages nearly all of them miss the TLB.
     private static final long ARENA_BLOCK_BYTES = (2L << 20) - 64;
 
     private final List<AutoCloseable> owned = new ArrayList<>();
@@ -107,8 +108,8 @@ public final class Database implements BatchWriter, AutoCloseable {
         }
     }
 
-    /// RocksDB then records in its manifest which log files must exist, and their lengths. Otherwise a missing log
-    /// file between others would go unnoticed. The option has no setter in Java.
+    /// Returns options that make RocksDB record the names and lengths of its log files in its manifest. Otherwise a
+    /// missing log file between two others would go unnoticed. The option has no setter in Java.
     private static DBOptions verifyingLogs() {
         Properties properties = new Properties();
         properties.setProperty("track_and_verify_wals_in_manifest", "true");
@@ -116,8 +117,8 @@ public final class Database implements BatchWriter, AutoCloseable {
     }
 
     private ColumnFamilyOptions familyOptions(Family family, Cache cache, StorageSettings settings) {
-        // These families are asked for keys that do not exist, at every write of a new key. Bloom filters answer that
-        // without reading the disk.
+        // Every write of a new key looks it up in these families, where it does not exist yet. Bloom filters answer
+        // such lookups without reading the disk.
         boolean points = family == Family.OBJECTS || family == Family.INDEX;
         BlockBasedTableConfig table = new BlockBasedTableConfig()
                 .setBlockCache(cache)
@@ -144,8 +145,9 @@ public final class Database implements BatchWriter, AutoCloseable {
                 .setCompressionType(CompressionType.LZ4_COMPRESSION);
     }
 
-    /// Rows of events arrive in the order of each writer's counters. With this option, each is inserted next to the
-    /// last row with the same prefix (partition and writer). The option has no setter in Java.
+    /// Returns the initial options of a family. Dot rows arrive in the order of each writer's counters, so an insert
+    /// hint places each row next to the last row with the same prefix (partition and writer). The option has no
+    /// setter in Java.
     private static ColumnFamilyOptions optionsFor(Family family) {
         if (family != Family.DOTS) {
             return new ColumnFamilyOptions();
@@ -185,16 +187,16 @@ public final class Database implements BatchWriter, AutoCloseable {
         return get(family, key, Reading.OFTEN);
     }
 
-    /// Whether rows and blocks that are read stay in the caches.
+    /// How a read uses the caches.
     public enum Reading {
-        /// They do.
+        /// The read uses the caches, and adds its rows and blocks to them.
         OFTEN,
-        /// They do not: a scan of everything would evict those that clients use. Cached rows are not used, either,
-        /// because they would hide damage on the disk.
+        /// The read adds nothing to the caches, because a full scan would evict the data that clients use. It also
+        /// ignores cached objects, because they would hide damage on the disk.
         ONCE
     }
 
-    /// The value of a row; null if it does not exist.
+    /// Returns the value of a row, or null if the row does not exist.
     public byte @Nullable [] get(Family family, byte[] key, Reading reading) throws StorageFailure {
         Lock held = enter();
         try {
@@ -221,7 +223,7 @@ public final class Database implements BatchWriter, AutoCloseable {
         return stored;
     }
 
-    /// Makes the next read of an object go to the tables.
+    /// Removes an object from the cache, so that its next read goes to RocksDB.
     public void evictObject(byte[] key) throws StorageFailure {
         Lock held = enter();
         try {
@@ -231,13 +233,13 @@ public final class Database implements BatchWriter, AutoCloseable {
         }
     }
 
-    /// An iterator over a snapshot of a family. Must be closed.
+    /// Returns an iterator over a snapshot of a family. The caller must close it.
     public Rows rows(Family family) throws StorageFailure {
         Lock held = enter();
         return new Rows(rocks.newIterator(handle(family), checked), held, List.of());
     }
 
-    /// As [#rows(Family)], with a choice of caching.
+    /// Like [#rows(Family)], with a choice of caching.
     public Rows rows(Family family, Reading reading) throws StorageFailure {
         Lock held = enter();
         return new Rows(rocks.newIterator(handle(family), optionsOf(reading)), held, List.of());
@@ -250,8 +252,8 @@ public final class Database implements BatchWriter, AutoCloseable {
         };
     }
 
-    /// As [#rows(Family)], up to `end`, exclusive. With an end, the iterator does not have to skip deleted rows behind
-    /// it.
+    /// Like [#rows(Family)], but stops before the key `end`. The bound saves the iterator from skipping deleted rows
+    /// after that key.
     public Rows rows(Family family, byte[] end) throws StorageFailure {
         Lock held = enter();
         Slice bound = new Slice(end);
@@ -286,7 +288,8 @@ public final class Database implements BatchWriter, AutoCloseable {
         }
     }
 
-    /// Runs one step of [Compactions]. If none is left, it flushes deletions that are in memory, for the next call.
+    /// Runs one step of [Compactions], and returns whether there was one. If not, flushes the deletions in the
+    /// memtables, so that the next call can compact them.
     public boolean reclaim(LongPredicate fits) throws StorageFailure {
         Lock held = enter();
         try (FlushOptions waiting = new FlushOptions().setWaitForFlush(true)) {
@@ -334,7 +337,7 @@ public final class Database implements BatchWriter, AutoCloseable {
         }
     }
 
-    /// An estimate of the size of a family: its files and memtables. Zero if the database is closed.
+    /// Returns the estimated size of a family's files and memtables, or 0 if the database is closed.
     public long bytes(Family family) {
         try {
             Lock held = enter();
@@ -349,7 +352,7 @@ public final class Database implements BatchWriter, AutoCloseable {
         }
     }
 
-    /// Keeps the database open until the lock is released.
+    /// Acquires and returns the read lock. The database stays open until the caller releases the lock.
     private Lock enter() throws StorageFailure {
         Lock held = use.readLock();
         held.lock();

@@ -2,11 +2,11 @@ package io.murmur.storage.rocks;
 
 import java.nio.charset.StandardCharsets;
 
-/// The column families. Partitions are prefixes of keys, not families, so few families are enough.
+/// The RocksDB column families of the database. Few are needed, because a partition is a key prefix and not a family.
 ///
-/// The order of the constants is that of the ids on disk, and never changes.
+/// The order of the constants matches the ids on disk and must never change.
 public enum Family {
-    /// Single values by name: format and chain number. RocksDB requires a family called `default`.
+    /// Holds the format version and the chain number. RocksDB requires a family called `default`.
     META(0, "default"),
     JOURNAL(1, "journal"),
     SNAPSHOTS(2, "snapshots"),
@@ -22,7 +22,7 @@ public enum Family {
         this.familyName = familyName;
     }
 
-    /// RocksDB's id of the family, equal to its position in this enum.
+    /// Returns RocksDB's id of the family, which equals its position in this enum.
     public int id() {
         return id;
     }

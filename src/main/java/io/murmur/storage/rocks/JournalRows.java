@@ -6,10 +6,11 @@ import io.murmur.storage.failure.Remedy;
 import io.murmur.storage.failure.StorageFailure;
 import java.util.zip.CRC32C;
 
-/// The value of a journal row: kind, chain number, checksum, content (`src/docs/formats.md`, "Keys of the database").
+/// Encodes and decodes the value of a journal row: kind, chain number, checksum and content (`src/docs/formats.md`,
+/// "Keys of the database").
 public final class JournalRows {
 
-    /// Content that Pekko's serialization made; other kinds are the tags of [StorableEvent]s.
+    /// The kind of content that Pekko's serialization encoded. All other kinds are tags of [StorableEvent]s.
     public static final int SERIALIZED = 0;
 
     private static final int CHAIN_OFFSET = 1;
@@ -29,7 +30,7 @@ public final class JournalRows {
         operations.out().u8(event.kind()).i64(0).i32((int) checksum.getValue()).raw(content);
     }
 
-    /// One event as it is journalled.
+    /// One event in a journal.
     public static final class Event {
         private final String persistenceId;
         private final long sequence;
@@ -60,9 +61,9 @@ public final class JournalRows {
         }
     }
 
-    /// Reads a row back.
+    /// Decodes a journal row.
     ///
-    /// @throws StorageFailure when its checksum does not fit
+    /// @throws StorageFailure if the row is too short or its checksum is wrong
     public static Event read(String persistenceId, long sequence, byte[] row) throws StorageFailure {
         if (row.length < HEADER_BYTES) {
             throw new StorageFailure("record " + sequence + " of journal " + persistenceId + " is too short");

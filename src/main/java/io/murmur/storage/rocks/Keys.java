@@ -7,10 +7,10 @@ import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Key;
 import java.nio.charset.StandardCharsets;
 
-/// The keys of all rows (`src/docs/formats.md`, "Keys of the database").
+/// Builds and parses the RocksDB keys of all rows (`src/docs/formats.md`, "Keys of the database").
 public final class Keys {
 
-    /// Length of partition and hash, which precede the user's key in object and index rows.
+    /// The length of the partition and the hash, which precede the user's key in object and index rows.
     public static final int PREFIX_BYTES = 10;
 
     private static final int EVENT = 1;
@@ -18,22 +18,23 @@ public final class Keys {
 
     private Keys() {}
 
-    /// Key of the row with the last chain numbers.
+    /// Returns the key of the row with the last chain numbers.
     public static byte[] chain() {
         return new byte[] {'c', 'h', 'a', 'i', 'n'};
     }
 
-    /// Key of the row with the format version of the database.
+    /// Returns the key of the row with the format version of the database.
     public static byte[] format() {
         return new byte[] {'f', 'o', 'r', 'm', 'a', 't'};
     }
 
-    /// The first key after the event `sequence`, as exclusive end of a range of events.
+    /// Returns the first key after the event `sequence`, for use as the exclusive end of a range.
     public static byte[] behindEvent(String persistenceId, long sequence) {
         return journal(persistenceId, EVENT).i64(sequence + 1).toByteArray();
     }
 
-    /// Partition (2 bytes), hash (8 bytes), user's key. So the keys of a partition are sorted by hash.
+    /// Returns the key of an object or index row: partition (2 bytes), hash (8 bytes), user's key. The keys of a
+    /// partition are therefore sorted by hash.
     public static byte[] object(int partition, Key key) {
         return new BytesWriter(PREFIX_BYTES + key.length())
                 .u16(partition)
@@ -56,23 +57,24 @@ public final class Keys {
         return out.i64(dot.counter()).toByteArray();
     }
 
-    /// A key before the first [#dot] row of a partition.
+    /// Returns a key that sorts before the first [#dot] row of a partition.
     public static byte[] dotsFrom(int partition) {
         return new BytesWriter(Short.BYTES).u16(partition).toByteArray();
     }
 
-    /// The dot in the key of a [#dot] row.
+    /// Returns the dot in the key of a [#dot] row.
     public static Dot dotOf(byte[] row) {
         BytesReader in = new BytesReader(row).skip(Short.BYTES);
         return new Dot(ActorId.readFrom(in), in.i64());
     }
 
-    /// The counter in the key of a [#dot] row.
+    /// Returns the counter in the key of a [#dot] row.
     public static long counterOf(byte[] row) {
         return new BytesReader(row, row.length - Long.BYTES, Long.BYTES).i64();
     }
 
-    /// Length and bytes of the persistence id, kind, sequence number. So all rows of a persistence id are adjacent.
+    /// Returns the key of an event: length and bytes of the persistence id, kind, sequence number. All rows of a
+    /// persistence id are therefore adjacent.
     public static byte[] event(String persistenceId, long sequence) {
         return journal(persistenceId, EVENT).i64(sequence).toByteArray();
     }
@@ -89,12 +91,12 @@ public final class Keys {
         return new BytesReader(row, row.length - Long.BYTES, Long.BYTES).i64();
     }
 
-    /// Whether a row of the journal family is an event. The others hold highest sequence numbers.
+    /// Returns whether a key of the journal family belongs to an event. The other rows hold highest sequence numbers.
     public static boolean isEvent(byte[] row) {
         return row[Short.BYTES + idLength(row)] == EVENT;
     }
 
-    /// The persistence id in the key of an event, a snapshot or a highest sequence number.
+    /// Returns the persistence id in the key of an event, a snapshot or a highest sequence number.
     public static String persistenceIdOf(byte[] row) {
         return new String(row, Short.BYTES, idLength(row), StandardCharsets.UTF_8);
     }

@@ -16,17 +16,19 @@ import org.jspecify.annotations.Nullable;
 
 /// Checks the write-ahead log before RocksDB opens it, to distinguish an incomplete end from lost writes.
 ///
-/// RocksDB recovers the log up to the first damage, and silently drops everything behind it. That is right if the end
-/// was never synced, and data loss otherwise. Every write stores its chain number and the highest chain number that
-/// was synced when it was built. So an intact record behind the damage proves which writes must be recovered.
+/// RocksDB recovers the log up to the first damage, and silently drops everything after it. That is correct if the
+/// end was never synced, and a data loss otherwise. Every write stores its chain number (see [Committer]) and the
+/// highest chain number that was synced when it was built. So an intact record after the damage proves which writes
+/// must be recovered.
 ///
-/// Damage to the very last synced record leaves no such proof in the log. The chain floor in the identity file and the
-/// other nodes may still reveal it.
+/// Damage to the very last synced record leaves no such proof in the log. The chain floor in the identity file, or
+/// other nodes, may still reveal it.
 ///
-/// Needs 32 KiB of memory, however long the log is.
+/// The audit needs 32 KiB of memory for a log of any length.
 public final class LogAudit {
 
-    /// The end of every write: a put of the 16 bytes of `chain` into the default family.
+    /// The bytes that start the last operation of every write. That operation puts the 16-byte row `chain` into the
+    /// default family.
     private static final byte[] CHAIN_PUT = {0x01, 0x05, 'c', 'h', 'a', 'i', 'n', 0x10};
 
     private static final int TAIL_BYTES = CHAIN_PUT.length + 2 * Long.BYTES;
@@ -38,11 +40,11 @@ public final class LogAudit {
 
     private LogAudit() {}
 
-    /// What the log files say.
+    /// The result of reading the log files.
     ///
-    /// @param syncedChain the highest chain number that an intact record reports as synced; -1 if there is none
+    /// @param syncedChain the highest chain number that an intact record reports as synced, or -1 if there is none
     /// @param suspicious whether chain numbers are missing, or intact records follow damage. Recovery may then end
-    ///     before `syncedChain`. This is also true for old log files that wait to be reused
+    ///     before `syncedChain`. Old log files that wait to be reused also set this flag
     public record Findings(long syncedChain, boolean suspicious) {}
 
     /// Synced writes that recovery would drop.
@@ -51,9 +53,10 @@ public final class LogAudit {
     /// @param syncedChain chain number of the last write that was on the disk
     public record Hole(long recovered, long syncedChain) {}
 
-    /// The synced writes that recovery of the database in `folder` would drop; null if there are none.
+    /// Returns the synced writes that recovery of the database in `folder` would drop, or null if there are none.
     ///
-    /// RocksDB is asked only if the log looks damaged, and in read-only mode: recovery would destroy the evidence.
+    /// Opens RocksDB only if the log looks damaged. It is opened read-only, because a real recovery would destroy the
+    /// evidence.
     public static @Nullable Hole holeIn(Path folder, StorageSettings settings) throws IOException {
         Findings findings = of(folder);
         if (!findings.suspicious()) {
@@ -66,16 +69,16 @@ public final class LogAudit {
         }
     }
 
-    /// Checks that RocksDB's manifest has no damage except an incomplete end. Some damage would make RocksDB read it
-    /// for ever: a record whose type was changed to that of a reused log.
+    /// Checks that RocksDB's manifest has no damage except an incomplete end. RocksDB would loop forever on a record
+    /// whose type was corrupted into a type of reused logs.
     ///
-    /// @throws StorageFailure when the manifest is damaged
+    /// @throws StorageFailure if the manifest is damaged
     static void requireWholeManifest(Path folder) throws IOException {
         Path current = folder.resolve("CURRENT");
         if (!Files.exists(current)) {
             return;
         }
-        // Damaged bytes may be invalid in any other character set.
+        // ISO 8859-1 can decode any bytes, including damaged ones.
         String name = Files.readString(current, StandardCharsets.ISO_8859_1).strip();
         if (!name.matches("MANIFEST-\\d+") || !Files.exists(folder.resolve(name)) || isDamaged(folder.resolve(name))) {
             throw new StorageFailure("its list of files, the manifest, is damaged");

@@ -7,11 +7,12 @@ import java.nio.channels.FileChannel;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
-/// Reads the intact records of one write-ahead log of RocksDB, block by block. It skips damage byte by byte until the
-/// next intact fragment. Of each record it keeps only the end, which contains the chain number.
+/// Reads the intact records of one write-ahead log of RocksDB, for [LogAudit]. Damage is skipped byte by byte until
+/// the next intact fragment. Only the end of each record is kept, because it contains the chain number.
 ///
 /// A log is a sequence of 32 KiB blocks. A record is split into fragments that never cross a block boundary. A
-/// fragment with the number of another log is left from an earlier use of the file, and marks the end of the log.
+/// fragment with the number of another log is left over from an earlier use of the file, and marks the end of the
+/// log.
 ///
 /// Source: RocksDB `db/log_format.h`, `db/log_reader.cc`; wiki "Write Ahead Log File Format".
 public final class LogReader {
@@ -46,13 +47,13 @@ public final class LogReader {
         this.tail = new byte[tailBytes];
     }
 
-    /// Whether damage was skipped before the last record.
+    /// Returns whether damage was skipped before the current record.
     public boolean sawDamage() {
         return damage;
     }
 
-    /// Whether the first damage is a record whose type exists only in reused logs. An incomplete write does not look
-    /// like that: its type is zero, or that of a log that is not reused.
+    /// Returns whether the first damage is a record whose type exists only in reused logs. An incomplete write looks
+    /// different: its type is zero, or a type of logs that are not reused.
     public boolean sawOddType() {
         return oddType;
     }
@@ -70,7 +71,7 @@ public final class LogReader {
         return false;
     }
 
-    /// The end of the record, or all of it if it is short.
+    /// Returns the last bytes of the current record, or all of it if it is short.
     public byte[] tail() {
         return Arrays.copyOf(tail, tailSize);
     }
@@ -116,8 +117,7 @@ public final class LogReader {
         return masked((int) checksum.getValue()) == view.getInt(position);
     }
 
-    /// RocksDB rotates checksums before it stores them, since a checksum of data that contains its own checksum is
-    /// weak.
+    /// Masks a checksum as RocksDB does before storing it. A CRC over data that contains its own CRC would be weak.
     private static int masked(int crc) {
         return Integer.rotateRight(crc, 15) + 0xa282ead8;
     }

@@ -19,10 +19,11 @@ public final class NativeLibrary {
 
     private NativeLibrary() {}
 
-    /// Loads the library, unless it is loaded already.
+    /// Loads the library, unless it is already loaded.
     ///
-    /// @param spare where to unpack it if the temporary directory is full, read-only or mounted with `noexec`
-    /// @throws IOException when neither directory works
+    /// @param spare the directory to unpack it into if the temporary directory is full, read-only or mounted with
+    ///     `noexec`
+    /// @throws IOException if neither directory works
     public static void load(Path spare) throws IOException {
         synchronized (LOADED) {
             if (!LOADED.get()) {
@@ -32,7 +33,7 @@ public final class NativeLibrary {
                 } catch (IOException | UnsatisfiedLinkError refused) {
                     loadFromSpare(spare, temporary, refused);
                 }
-                // Finds the library loaded, and does the rest of RocksDB's initialisation.
+                // The library is already loaded, so this call only completes RocksDB's initialization.
                 RocksDB.loadLibrary();
                 LOADED.set(true);
             }

@@ -9,17 +9,18 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The rows of small objects that were recently written or read, outside the heap. Thread-safe.
+/// An off-heap cache of the rows of small objects that were recently written or read. Thread-safe.
 ///
-/// Every write of a key first reads its object. RocksDB's block cache helps little with that: rows are sorted by hash,
-/// so the neighbours of a busy key are not busy, and even a cached block is found only after several searches.
+/// Every write of a key first reads its object. RocksDB's block cache helps little with these reads. Rows are sorted
+/// by hash, so the neighbors of a hot key are not hot, and finding even a cached block takes several searches.
 ///
-/// A cached row equals the row that was last written to the database. A write removes its rows before it begins, and
-/// adds them after it has succeeded. A row that was read is added only if no write to its bucket ran during the read.
+/// Invariant: a cached row equals the row that was last written to the database. A write removes its rows from the
+/// cache before it begins, and adds them after it has succeeded. A read adds its row only if no write to the same
+/// bucket ran during the read.
 ///
-/// The memory is divided into buckets, and the hash of a key selects one. A bucket starts with a table of slots, each
-/// with a tag from the hash and the length of an entry. The entries follow in the same order: the
-/// length of the key, the key, the value. A removed entry leaves a hole, which the next entry of that length fills.
+/// The memory is divided into buckets, and the hash of a key selects the bucket. A bucket starts with a table of
+/// slots. Each slot has a tag taken from the hash, and the length of an entry. The entries follow in the same order,
+/// each as key length, key and value. A removed entry leaves a hole, which the next entry of the same length fills.
 final class ObjectCache implements AutoCloseable {
 
     static final int BUCKET_BYTES = 8192;
@@ -34,22 +35,22 @@ final class ObjectCache implements AutoCloseable {
     private final int buckets;
     private final Arena arena = Arena.ofShared();
 
-    /// Empty until the first row is added, since many nodes have no leaderless keys.
+    /// The buckets. They are allocated when the first row is added, because many nodes have no leaderless keys.
     private ByteBuffer memory = ByteBuffer.allocate(0);
 
     /// For each bucket, a number that rises when a write of one of its rows begins or ends.
     private final long[] versions;
-    /// For each bucket, how many of its rows are being written.
+    /// For each bucket, the number of its rows that are being written.
     private final int[] writes;
 
-    /// @param bytes below 2 GiB
+    /// @param bytes the size of the cache, which must be below 2 GiB
     ObjectCache(long bytes) {
         this.buckets = Math.toIntExact(Math.max(1, bytes / BUCKET_BYTES));
         this.versions = new long[buckets];
         this.writes = new int[buckets];
     }
 
-    /// The value of a row; null if it is not cached.
+    /// Returns the value of a row, or null if it is not cached.
     synchronized byte @Nullable [] get(byte[] key) {
         if (memory.capacity() == 0) {
             return null;
@@ -66,7 +67,8 @@ final class ObjectCache implements AutoCloseable {
         return value;
     }
 
-    /// To be noted before a row is read from the database, for [#offer].
+    /// Returns the version of the key's bucket. Call this before reading the database, and pass the result to
+    /// [#offer].
     synchronized long version(byte[] key) {
         return versions[numberOf(key)];
     }
@@ -79,7 +81,7 @@ final class ObjectCache implements AutoCloseable {
         }
     }
 
-    /// A write of these rows is about to begin.
+    /// Removes the rows from the cache. Must be called before they are written to the database.
     synchronized void beginWrite(List<WriteOperations.Row> rows) {
         for (WriteOperations.Row row : rows) {
             countWrite(row, 1);
@@ -87,7 +89,8 @@ final class ObjectCache implements AutoCloseable {
         }
     }
 
-    /// The write has succeeded. After a failure this is not called, and reads no longer add these rows.
+    /// Caches the rows of a write that has succeeded. After a failed write this method is not called, so reads stop
+    /// adding rows to the affected buckets.
     synchronized void endWrite(List<WriteOperations.Row> rows) {
         for (WriteOperations.Row row : rows) {
             replace(row.key().bytes(), row.value());
@@ -95,7 +98,7 @@ final class ObjectCache implements AutoCloseable {
         }
     }
 
-    /// Forgets a row, so that the next read goes to the database.
+    /// Removes a row, so that its next read goes to the database.
     synchronized void evict(byte[] key) {
         replace(key, null);
     }
@@ -151,7 +154,7 @@ final class ObjectCache implements AutoCloseable {
         return Arrays.equals(stored, key);
     }
 
-    /// A hole of this length, or the slot after the last one. Makes room if needed.
+    /// Returns a hole of this length, or else the first unused slot. Evicts entries if the bucket is full.
     private int slotFor(int bucket, int length) {
         int used = 0;
         int usedBytes = 0;
@@ -212,7 +215,7 @@ final class ObjectCache implements AutoCloseable {
         return memory.getChar(bucket + slot * SLOT_BYTES);
     }
 
-    /// Zero for the slots after the last one in use.
+    /// Returns the length of a slot's entry, or 0 if the slot is unused.
     private int lengthAt(int bucket, int slot) {
         return memory.getChar(bucket + slot * SLOT_BYTES + Character.BYTES);
     }
@@ -226,7 +229,7 @@ final class ObjectCache implements AutoCloseable {
         return XxHash64.hash(key, 0, key.length, 0);
     }
 
-    /// The offset of a bucket in the memory.
+    /// Returns the offset in [#memory] of the bucket for a hash.
     private int bucketOf(long hash) {
         return (int) (((hash >>> Integer.SIZE) * buckets) >>> Integer.SIZE) * BUCKET_BYTES;
     }

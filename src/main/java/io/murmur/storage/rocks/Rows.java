@@ -38,7 +38,7 @@ public final class Rows implements AutoCloseable {
         rows.seekToFirst();
     }
 
-    /// Whether the iterator is at a row. If not, [#check] tells whether it reached the end or met damage.
+    /// Returns whether the iterator is at a row. If not, call [#check] to distinguish the end from damage.
     public boolean isValid() {
         return rows.isValid();
     }

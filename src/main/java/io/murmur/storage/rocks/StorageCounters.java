@@ -21,7 +21,7 @@ public final class StorageCounters {
         }
     }
 
-    /// Number of writes. `requests` divided by this is the average size of a group commit.
+    /// Returns the number of writes. `requests` divided by this number is the average size of a group commit.
     public long commits() {
         return commits.sum();
     }
@@ -38,7 +38,7 @@ public final class StorageCounters {
         return syncs.sum();
     }
 
-    /// Time spent in writes including syncs, in nanoseconds.
+    /// Returns the total time spent in writes, including syncs.
     public long commitNanos() {
         return nanos.sum();
     }

@@ -17,12 +17,13 @@ public record StorageSettings(
 
     public static final StorageSettings DEFAULT = new StorageSettings(64 * MIB, 32 * MIB, 160 * MIB, 256 * MIB, 65_536);
 
-    /// With the default number of open files.
+    /// Creates settings with the default limit of open table files.
     public StorageSettings(long cacheBytes, long memtableBytes, long logBytesMax, long reserveBytes, int queueMax) {
         this(cacheBytes, memtableBytes, logBytesMax, reserveBytes, queueMax, TABLES_MAX);
     }
 
-    /// The part of the cache for the [ObjectCache]. It is limited because large objects need the block cache.
+    /// Returns the part of the cache that the [ObjectCache] gets. It is capped, because large objects need the block
+    /// cache.
     long objectCacheBytes() {
         return Math.clamp((cacheBytes - memtableBytes) / 4 * 3, 0, OBJECT_CACHE_BYTES_MAX);
     }

@@ -35,7 +35,7 @@ public final class WriteOperations {
 
     /// Puts a row.
     ///
-    /// @param value which nobody may change afterwards
+    /// @param value the value, which may be shared without copying and must not be changed afterwards
     public void put(Family family, byte[] key, byte[] value) {
         tag(PUT, family).bytes(key).shared(value);
     }
@@ -96,9 +96,9 @@ public final class WriteOperations {
     /// @param value null for a delete
     record Row(Value key, @Nullable ByteSlice value) {}
 
-    /// The puts and deletes of one family in a result of [#toBatch], in their order.
+    /// Returns the puts and deletes of one family in a result of [#toBatch], in order.
     ///
-    /// @param family not [Family#META], and one in which no ranges are deleted
+    /// @param family any family except [Family#META]. The batch must not delete ranges in it
     static List<Row> rowsOf(byte[] batch, Family family) {
         List<Row> rows = new ArrayList<>();
         BytesReader in = new BytesReader(batch).skip(HEADER_BYTES);
@@ -120,7 +120,7 @@ public final class WriteOperations {
         return in.count(in.remaining());
     }
 
-    /// The complete batch in RocksDB's format.
+    /// Returns the complete batch in RocksDB's format.
     public byte[] toBatch() {
         byte[] batch = out.toByteArray(HEADER_BYTES, 0);
         for (int i = 0; i < Integer.BYTES; i++) {

@@ -27,7 +27,8 @@ public record WriteRequest(
         return new WriteRequest(null, ChainPlaces.NONE, false, _ -> {}, new CompletableFuture<>());
     }
 
-    /// The same request with a callback for the begin of the write, which must neither block nor throw.
+    /// Returns this request with a callback that runs when the write begins. The callback must neither block nor
+    /// throw.
     public WriteRequest whenBegun(LongConsumer told) {
         return new WriteRequest(operations, records, sync, told, done);
     }

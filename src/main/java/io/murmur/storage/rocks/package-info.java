@@ -1,7 +1,7 @@
-/// The RocksDB database of a node, and the one thread that writes to it.
+/// The RocksDB database of a node, and the single thread that writes to it.
 ///
-/// [Committer] is the entry: it groups queued writes and syncs them once. [LogAudit] checks the write-ahead log at the
-/// start. Only [Keys] and [JournalRows] know the format of keys and journal rows.
+/// [Committer] is the entry point: it groups queued writes and syncs them once. [LogAudit] checks the write-ahead log
+/// at startup. Only [Keys] and [JournalRows] know the format of keys and journal rows.
 @NullMarked
 package io.murmur.storage.rocks;
 

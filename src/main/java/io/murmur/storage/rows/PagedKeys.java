@@ -4,21 +4,21 @@ import io.murmur.machine.Key;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.rocksdb.RocksDB;
 
-/// A Bloom filter of the keys whose stored rows have pages. A `SET` of any other key need not read the row that it
-/// replaces. One thread at a time changes it, and any thread reads it.
+/// A Bloom filter of the keys whose stored values are split into pages. A `SET` of any other key need not read the
+/// row that it replaces. Only one thread at a time may change the filter, and any thread may read it.
 ///
-/// RocksDB has an entry for each such key ([RowKeys#paged]), from which the filter is built. A filter cannot forget
-/// keys, so it is built again after many were added.
+/// The filter is built from the entries that RocksDB has for these keys ([RowKeys#paged]). Keys cannot be removed
+/// from a Bloom filter, so it is rebuilt after many additions.
 final class PagedKeys {
 
-    /// With 100,000 keys, one of 450 others is taken for one of them.
+    /// The size of the filter. With 100,000 keys, one lookup in 450 is a false positive.
     private static final int BITS = 1 << 22;
 
     private static final int ADDED_MAX = 100_000;
 
     private final RocksDB rocks;
     private volatile AtomicLongArray bits = new AtomicLongArray(0);
-    /// How many more keys are added before the filter is built again.
+    /// The number of keys that may still be added before the filter is rebuilt.
     private long room;
 
     PagedKeys(RocksDB rocks) {
@@ -38,7 +38,7 @@ final class PagedKeys {
         bits = fresh;
     }
 
-    /// Call it when RocksDB has the entries of all keys that were added.
+    /// Rebuilds the filter if many keys were added. Call this only when RocksDB has the entries of all added keys.
     void buildIfWorn() {
         if (room < 0) {
             build();

@@ -1,19 +1,19 @@
 package io.murmur.storage.rows;
 
-/// Tells whether reads of single rows have lately been too quick to be worth another thread. They are while the
-/// operating system has the files in its cache, which RocksDB cannot tell beforehand.
+/// Tracks the average time of single-row reads, to decide whether handing a read to another thread is worthwhile.
+/// Reads are too fast for that while the operating system caches the files, and RocksDB cannot predict this.
 ///
-/// Any thread may use it. An update that is lost in a race does not matter.
+/// May be used from any thread. An update that is lost in a race does no harm.
 final class ReadLatency {
 
-    /// Handing a read to another thread and back costs about this much.
+    /// The approximate cost of handing a read to another thread and back.
     private static final long LOW_NANOS = 40_000;
-    /// A thread that has lost its processor for a while must not make the disk look slow.
+    /// The cap on one sample, so that a descheduled thread does not make the disk look slow.
     private static final long COUNTED_NANOS_MAX = 1_000_000;
-    /// The average is over about this many reads.
+    /// The approximate number of reads in the moving average.
     private static final int READS = 128;
 
-    /// After a start the disk counts as slow.
+    /// The moving average. Its initial value makes the disk count as slow.
     private volatile long averageNanos = 2 * LOW_NANOS;
 
     boolean isLow() {

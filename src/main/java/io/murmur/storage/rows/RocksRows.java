@@ -54,33 +54,33 @@ import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
-/// The rows of a shard in RocksDB. Thread-safe.
+/// Stores the rows of all Raft and Paxos groups of a shard in RocksDB. [RowKeys] defines the layout. Thread-safe.
 ///
-/// [RowKeys] has their layout. Rows are written without a log of their own, since the log of the node has them until
-/// [#flush]. A row that is replaced leaves the entry of its expiry time behind, so each entry is compared with its row.
+/// Rows are written without RocksDB's write-ahead log, because the node's own log keeps their changes until [#flush].
+/// Replacing a row leaves its old expiry entry in place, so each expiry entry is compared with its row before use.
 public final class RocksRows implements StoredRows {
 
     private static final int FILTER_BITS = 10;
     private static final int OPEN_FILES_MAX = 256;
-    /// The memory of a write batch up to this size is used again.
+    /// The size up to which the memory of a write batch is reused.
     private static final int KEPT_BATCH_BYTES = 4 << 20;
     private static final byte[] NOTHING = {};
-    /// How many expiry times one search looks at.
+    /// The maximum number of expiry entries that one search examines.
     private static final int EXPIRY_LOOKS_MAX = 4_000;
-    /// After so many the next search follows soon. The rows of keys that were just deleted are then still in
-    /// memory.
+    /// If a search finds this number of past expiry times, the next search follows soon. The rows of the keys that
+    /// were just deleted are then still in memory.
     private static final int MANY_EXPIRED = 50;
-    /// Fewer deleted rows than this take no time to step over.
+    /// The number of deleted rows below which skipping them costs no noticeable time.
     private static final long DELETIONS_MIN = 10_000;
-    /// Rows are flushed and compacted early when this part of them was deleted.
+    /// Rows are flushed and compacted early when one in this number has been deleted.
     private static final int DELETED_PART = 4;
     /// The share of a write buffer that its Bloom filter takes.
     private static final double BUFFER_FILTER = 0.02;
 
     private final List<AbstractImmutableNativeReference> owned = new ArrayList<>();
-    /// Held by who writes or closes.
+    /// Held while writing or closing.
     private final Lock use = new ReentrantLock();
-    /// Held by who loads rows, and by who closes.
+    /// Held shared while reading in the background, and exclusively while closing.
     private final ReadWriteLock loading = new ReentrantReadWriteLock();
     private boolean isClosed;
     private WriteBatch checkpoint;
@@ -90,10 +90,10 @@ public final class RocksRows implements StoredRows {
     private final FlushOptions flushing;
     private final FlushOptions flushingInBackground;
     private final long bufferBytes;
-    /// What was written since the last flush.
+    /// The number of bytes written since the last flush.
     private volatile long unflushedBytes;
     private volatile long unflushedDeletions;
-    /// The set of databases that have ever had a row. No other one needs a look.
+    /// A bit set of the Redis databases that have ever had a row. Reads skip all other databases.
     private volatile int usedDatabases;
 
     private final PagedKeys paged;
@@ -103,18 +103,18 @@ public final class RocksRows implements StoredRows {
     private final ReadOptions reading;
     private final ReadOptions cached;
 
-    /// Opens the rows in `folder`, which is created if it is not there.
+    /// Opens the rows in `folder`, and creates the directory if needed.
     ///
-    /// @param cacheBytes memory for what was read
-    /// @param bufferBytes memory for what was written since the last flush
+    /// @param cacheBytes the size of the block cache
+    /// @param bufferBytes the size of the write buffer, which holds the writes since the last flush
     public RocksRows(Path folder, long cacheBytes, long bufferBytes) throws IOException {
         this.bufferBytes = bufferBytes;
         Files.createDirectories(folder);
         NativeLibrary.load(folder);
         synced = own(new WriteOptions().setSync(true));
         unlogged = own(new WriteOptions().setDisableWAL(true).setMemtableInsertHintPerBatch(true));
-        // By default a flush waits for compactions that are behind, while changed rows pile up in the heap. With
-        // write stalls allowed, RocksDB slows the checkpoints down gradually instead.
+        // By default a flush waits for lagging compactions, while changed rows pile up in the heap. With write stalls
+        // allowed, RocksDB slows the checkpoints down gradually instead.
         flushing = own(new FlushOptions().setAllowWriteStall(true).setWaitForFlush(true));
         flushingInBackground = own(new FlushOptions().setAllowWriteStall(true).setWaitForFlush(false));
         reading = own(new ReadOptions().setVerifyChecksums(true));
@@ -126,7 +126,7 @@ public final class RocksRows implements StoredRows {
                 .setWriteBufferSize(bufferBytes)
                 .setMemtableWholeKeyFiltering(true)
                 .setMemtablePrefixBloomSizeRatio(BUFFER_FILTER)
-                // Level 0 is merged with all of the base level, and that has to fit into the reserve of the disk.
+                // A compaction merges level 0 with the whole base level, and must fit into the disk's reserve.
                 .setMaxBytesForLevelBase(2 * bufferBytes)
                 .setMaxOpenFiles(OPEN_FILES_MAX)
                 .setTableFormatConfig(new BlockBasedTableConfig()
@@ -188,8 +188,9 @@ public final class RocksRows implements StoredRows {
         }
     }
 
-    /// RocksDB inserts rows faster in their order. Sorting numbers costs far less than comparing keys, so each
-    /// number has the first bits of a key's hash, and its place in the list.
+    /// Returns the rows in approximate key order, in which RocksDB inserts them faster. Sorting numbers is much
+    /// cheaper than comparing keys, so each row is sorted as a number made of the first bits of its hash and its list
+    /// index.
     private static List<Map.Entry<Key, @Nullable Row>> roughlySorted(Map<Key, @Nullable Row> rows) {
         List<Map.Entry<Key, @Nullable Row>> entries = new ArrayList<>(rows.size());
         long[] order = new long[rows.size()];
@@ -272,7 +273,7 @@ public final class RocksRows implements StoredRows {
         return keys;
     }
 
-    /// Those of a set of databases that may have rows.
+    /// Returns the databases in the bit set `databases` that may have rows.
     private IntStream databasesIn(int databases) {
         int used = databases & usedDatabases;
         return IntStream.range(0, Integer.SIZE).filter(database -> (used >>> database & 1) != 0);
@@ -283,7 +284,8 @@ public final class RocksRows implements StoredRows {
         return unflushedBytes >= bufferBytes / 2 || wereManyDeleted();
     }
 
-    /// Listings step over deleted rows until a compaction drops them, and that needs a flush first.
+    /// Returns whether enough rows were deleted to justify a flush. Scans must skip deleted rows until a compaction
+    /// drops them, and a compaction needs a flush first.
     private boolean wereManyDeleted() {
         long deletions = unflushedDeletions;
         if (deletions < DELETIONS_MIN) {
@@ -299,7 +301,8 @@ public final class RocksRows implements StoredRows {
         return Boolean.TRUE.equals(whileOpen(() -> hasManyDeletions(rocks.getLiveFilesMetaData())));
     }
 
-    /// Deletions in the last level do not count, since [#reclaim] cannot move them.
+    /// Returns whether a large share of the files' entries are deletions. Deletions in the last level do not count,
+    /// because [#reclaim] cannot move them.
     private boolean hasManyDeletions(List<LiveFileMetaData> files) {
         int last = rocks.numberLevels() - 1;
         long deletions = files.stream()
@@ -322,7 +325,8 @@ public final class RocksRows implements StoredRows {
         flush(flushingInBackground);
     }
 
-    /// RocksDB drops a write buffer only when its file and the manifest are synced.
+    /// Checks for immutable write buffers. RocksDB drops such a buffer only after its file and the manifest are
+    /// synced.
     @Override
     public boolean isFlushing() throws IOException {
         use.lock();
@@ -350,7 +354,10 @@ public final class RocksRows implements StoredRows {
         }
     }
 
-    /// @param value an empty buffer
+    /// Adds the write or deletion of a row to the batch, together with its expiry entry and its entry for
+    /// [PagedKeys].
+    ///
+    /// @param value an empty buffer for encoding the row
     private void put(GroupId group, Key key, @Nullable Row row, BytesWriter value) throws RocksDBException {
         if (row != null && row.item().content().hasPages()) {
             paged.add(key);
@@ -361,7 +368,7 @@ public final class RocksRows implements StoredRows {
         byte[] place = RowKeys.row(group.number(), key);
         if (row == null) {
             long before = unflushedDeletions;
-            // The rows of transactions come and go under the same few keys.
+            // Deletions of transaction rows do not count, because these rows reuse the same few keys.
             unflushedDeletions = before + (key.isIn(HiddenKeys.OF_TRANSACTIONS) ? 0 : 1);
             checkpoint.delete(place);
             return;
@@ -564,7 +571,9 @@ public final class RocksRows implements StoredRows {
         return pageOf(group, page, null);
     }
 
-    /// @param snapshot null for the current rows
+    /// Reads a page of rows from all requested databases, merged in key order.
+    ///
+    /// @param snapshot the snapshot to read, or null for the current rows
     private List<KeyedRow> pageOf(GroupId group, WantedRows page, @Nullable Snapshot snapshot) {
         List<RowCursor> cursors = new ArrayList<>();
         try {
@@ -587,14 +596,14 @@ public final class RocksRows implements StoredRows {
         }
     }
 
-    /// The rows of a database behind a key, which may belong to another database.
+    /// Returns a cursor over the rows of a database that sort after `key`. The key may belong to another database.
     private RowCursor behind(GroupId group, int database, @Nullable Key key, @Nullable Snapshot snapshot) {
         int kind = RowKeys.kindOf(database);
         return new RowCursor(
                 rocks,
                 key == null
                         ? prefix(group, kind)
-                        // The smallest greater key is one zero longer.
+                        // Appending a zero byte gives the smallest greater key.
                         : RowKeys.of(group.number(), kind, key.hash(), Arrays.copyOf(key.bytes(), key.length() + 1)),
                 snapshot);
     }
@@ -637,7 +646,7 @@ public final class RocksRows implements StoredRows {
                 }
             }
             if (gone.count() > 0) {
-                // Entries that come back after a crash are deleted again.
+                // This write needs no log: entries that reappear after a crash are deleted again.
                 rocks.write(unlogged, gone);
             }
         } catch (RocksDBException failed) {
@@ -646,7 +655,7 @@ public final class RocksRows implements StoredRows {
         return new Ended(found, next, looks >= MANY_EXPIRED);
     }
 
-    /// Waits for a write. Nobody may read any more.
+    /// Waits for a running write, and closes the database. Afterwards, only reads through [#whileOpen] are allowed.
     @Override
     public void close() {
         use.lock();

@@ -13,23 +13,23 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
 import org.rocksdb.Snapshot;
 
-/// Goes through the entries of RocksDB that have one prefix of [RowKeys]. It does not look beyond them, since deleted
-/// entries there would take long to step over. Not thread-safe.
+/// Iterates over the RocksDB entries that share one [RowKeys] prefix. The iterator has an upper bound, because
+/// skipping deleted entries beyond the prefix could take long. Not thread-safe.
 final class RowCursor implements AutoCloseable {
 
     private final Slice bound;
     private final ReadOptions options;
     private final RocksIterator entries;
 
-    /// The key of the current entry; null behind the last one.
+    /// The key of the current entry, or null after the last entry.
     private byte @Nullable [] place;
 
-    /// @param from the first key, which begins with the prefix
+    /// @param from the key to start at, which begins with the prefix
     RowCursor(RocksDB rocks, byte[] from) {
         this(rocks, from, null);
     }
 
-    /// @param snapshot null for the current entries
+    /// @param snapshot the snapshot to read, or null for the current entries
     RowCursor(RocksDB rocks, byte[] from, @Nullable Snapshot snapshot) {
         bound = new Slice(RowKeys.behind(from));
         options = new ReadOptions().setIterateUpperBound(bound).setSnapshot(snapshot);
@@ -38,9 +38,9 @@ final class RowCursor implements AutoCloseable {
         place = entries.isValid() ? entries.key() : null;
     }
 
-    /// Whether there is a current entry.
+    /// Returns whether the cursor is at an entry.
     ///
-    /// @throws UncheckedIOException if it could not be read
+    /// @throws UncheckedIOException if the entry could not be read
     boolean hasEntry() {
         if (place != null) {
             return true;
@@ -61,9 +61,9 @@ final class RowCursor implements AutoCloseable {
         return entries.value();
     }
 
-    /// The length of the value.
+    /// Returns the length of the value without copying it.
     ///
-    /// @param none a direct buffer without room
+    /// @param none a direct buffer with a capacity of 0
     int valueLength(ByteBuffer none) {
         return entries.value(none);
     }
@@ -73,7 +73,7 @@ final class RowCursor implements AutoCloseable {
         place = entries.isValid() ? entries.key() : null;
     }
 
-    /// Whether the current entry stands before that of another cursor, if their prefixes are left out.
+    /// Returns whether the current key sorts before that of `other`, ignoring their prefixes.
     boolean isBefore(RowCursor other) {
         byte[] own = place();
         byte[] others = other.place();

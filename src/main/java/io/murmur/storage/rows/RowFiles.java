@@ -12,33 +12,33 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
-/// The files of [StoredRows], whatever kinds of rows they hold.
+/// Operations on the files and directories of [StoredRows]. They do not depend on the contents of the rows.
 public final class RowFiles {
 
-    /// The folder of a data directory that has the rows and the log of `raft` namespaces.
+    /// The subdirectory of a data directory that holds the rows and the log of `raft` namespaces.
     public static final String PARTITIONS = "partitions";
-    /// The file of a data directory that is there since it has had that folder.
+    /// The marker file that records that a data directory has had [#PARTITIONS].
     public static final String MARK = "raft";
-    /// The folder with the rows in it.
+    /// The subdirectory of [#PARTITIONS] that holds the rows.
     public static final String ROWS = "rows";
-    /// What is added to the name of a folder that was set aside.
+    /// The suffix of a damaged directory that was set aside.
     public static final String DAMAGED = ".damaged";
 
     private static final int OPEN_FILES_MAX = 64;
 
     /// A table file of RocksDB.
     ///
-    /// @param entries how many rows and deletions it has
+    /// @param entries the number of rows and deletions in the file
     public record Table(Path path, long entries) {}
 
     private RowFiles() {}
 
-    /// What RocksDB says if the disk has not returned what was written; null for any other failure.
+    /// Returns RocksDB's message if `failure` was caused by corrupt or unreadable data, and null otherwise.
     public static @Nullable String damageIn(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof RocksDBException rocks && rocks.getStatus() != null) {
                 String message = String.valueOf(rocks.getMessage());
-                // A sector that cannot be read has no code of its own.
+                // RocksDB has no separate status code for an unreadable sector.
                 boolean isDamage =
                         rocks.getStatus().getCode() == Status.Code.Corruption || message.contains("While pread");
                 return isDamage ? message : null;
@@ -60,7 +60,8 @@ public final class RowFiles {
         }
     }
 
-    /// Fails if the rows of a data directory need a migration for which the disk has no room. Changes nothing.
+    /// Fails if the rows of a data directory need a migration and the disk has too little space for it. Changes
+    /// nothing.
     public static void requireRoomToMigrate(Path dataDirectory) throws IOException {
         Path folder = dataDirectory.resolve(PARTITIONS).resolve(ROWS);
         if (Files.exists(folder)) {
@@ -73,18 +74,19 @@ public final class RowFiles {
         }
     }
 
-    /// Whether a data directory has had a log, and it was removed or its replacement was interrupted.
+    /// Returns whether a data directory once had a Raft log and now has none. Either the log was removed, or its
+    /// replacement was interrupted.
     public static boolean areGone(Path dataDirectory) {
         return Files.exists(dataDirectory.resolve(MARK))
                 && !Files.exists(dataDirectory.resolve(PARTITIONS).resolve("log"));
     }
 
-    /// Where [#setAside] puts a folder.
+    /// Returns the path to which [#setAside] moves a directory.
     public static Path asideOf(Path folder) {
         return folder.resolveSibling(folder.getFileName() + DAMAGED);
     }
 
-    /// Renames a folder whose files are closed. That is durable when this method returns.
+    /// Renames a damaged directory durably. Its files must be closed.
     public static void setAside(Path folder) throws IOException {
         Files.move(folder, asideOf(folder));
         try (FileChannel parent =

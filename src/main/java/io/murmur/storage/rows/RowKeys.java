@@ -5,9 +5,10 @@ import io.murmur.machine.Key;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/// The keys of the rows in RocksDB. Each begins with a group and a kind; `src/docs/formats.md` has the table.
+/// Builds and parses the RocksDB keys of [RocksRows]. Each key begins with a group number and a kind.
+/// `src/docs/formats.md` has the table of kinds.
 ///
-/// Each database of a group is one range, in the order of [Key].
+/// Each Redis database of a group is one key range, sorted in the order of [Key].
 final class RowKeys {
 
     static final int STATE = 0;
@@ -22,11 +23,12 @@ final class RowKeys {
 
     static final byte[] KNOWN_RECORD = prefix(OF_SHARD, 0);
     static final byte[] STARTS = prefix(OF_SHARD, 1);
-    /// Where format 1 has the incarnation. Releases that know only that format refuse rows without it.
+    /// The key under which format 1 stores the incarnation. Releases that know only format 1 refuse rows that lack
+    /// this key.
     static final byte[] INCARNATION_OF_FORMAT_1 = prefix(OF_SHARD, 2);
 
     static final byte[] EARLIER_RECORDS = prefix(OF_SHARD, 3);
-    /// The set of databases that have ever had a row. Format 1 lacks it.
+    /// The key of the bit set of databases that have ever had a row. Format 1 lacks this key.
     static final byte[] DATABASES = prefix(OF_SHARD, 5);
 
     static final byte[] INCARNATION = prefix(OF_SHARD, 6);
@@ -38,12 +40,12 @@ final class RowKeys {
         return ByteBuffer.allocate(PREFIX_BYTES).putInt(group).put((byte) kind).array();
     }
 
-    /// The first key behind all that have this prefix.
+    /// Returns the first key after all keys with this prefix.
     static byte[] behind(byte[] prefix) {
         return prefix(groupIn(prefix), kindIn(prefix) + 1);
     }
 
-    /// The kind of the rows of a database.
+    /// Returns the kind under which the rows of a database are stored.
     static int kindOf(int database) {
         return database == 0 ? ROW : DATABASE + database;
     }
@@ -52,7 +54,9 @@ final class RowKeys {
         return of(group, kindOf(key.database()), key.hash(), key.bytes());
     }
 
-    /// @param order the hash or the expiry time of the key
+    /// Builds a complete key.
+    ///
+    /// @param order the hash or the expiry time of the user's key, which decides the sort order
     static byte[] of(int group, int kind, long order, byte[] key) {
         return ByteBuffer.allocate(PREFIX_BYTES + Long.BYTES + key.length)
                 .putInt(group)
@@ -62,7 +66,7 @@ final class RowKeys {
                 .array();
     }
 
-    /// The prefix of the [#paged] keys of a group.
+    /// Returns the prefix of the [#paged] keys of a group.
     static byte[] pagedOf(int group) {
         return new BytesWriter(0).raw(ALL_PAGED).i32(group).toByteArray();
     }
@@ -91,7 +95,7 @@ final class RowKeys {
         return groupIn(place) != OF_SHARD && (kindIn(place) == ROW || kindIn(place) > DATABASE);
     }
 
-    /// The hash or the expiry time.
+    /// Returns the hash or the expiry time in a key.
     static long orderIn(byte[] place) {
         return ByteBuffer.wrap(place).getLong(PREFIX_BYTES);
     }

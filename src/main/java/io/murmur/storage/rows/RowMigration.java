@@ -14,11 +14,11 @@ import org.rocksdb.WriteOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Brings rows from format 1 to the layout of [RowKeys]. Format 1 has the rows of all databases in one range, and no
-/// entries for the keys that have pages.
+/// Migrates rows from format 1 to the layout of [RowKeys]. Format 1 has the rows of all databases in one range, and
+/// no entries for the keys that have pages.
 ///
-/// The migration reads all rows twice. The first pass only checks the free space. A crash loses nothing: each row moves
-/// in one atomic write, and the migration runs again until its last write is on the disk.
+/// The migration reads all rows twice. The first pass only checks the free space. A crash loses nothing: each row
+/// moves in one atomic write, and the migration is repeated at each start until its last write is on disk.
 final class RowMigration {
 
     private static final Logger LOG = LoggerFactory.getLogger(RowMigration.class);
@@ -26,9 +26,9 @@ final class RowMigration {
 
     private RowMigration() {}
 
-    /// Migrates the rows unless that is done. Returns the set of databases that have ever had a row.
+    /// Migrates the rows if they still have format 1. Returns the bit set of databases that have ever had a row.
     ///
-    /// @param freeBytes of the disk
+    /// @param freeBytes the free space of the disk
     static int run(RocksDB rocks, long freeBytes) throws RocksDBException, IOException {
         byte[] known = rocks.get(RowKeys.DATABASES);
         if (known != null) {
@@ -47,7 +47,7 @@ final class RowMigration {
         }
     }
 
-    /// Fails if the rows have yet to be migrated, and the disk has no room for that. Changes nothing.
+    /// Fails if the rows still need the migration and the disk has too little space for it. Changes nothing.
     static void requireRoom(RocksDB rocks, long freeBytes) throws RocksDBException, IOException {
         long needed = rocks.get(RowKeys.DATABASES) == null ? bytesToMove(rocks) : 0;
         if (needed > freeBytes) {
@@ -98,7 +98,8 @@ final class RowMigration {
                 if (batch.getDataSize() > BATCH_BYTES) {
                     rocks.write(unlogged, batch);
                     batch.clear();
-                    // An iterator keeps the files that it began with, so compactions would free nothing.
+                    // An iterator pins the files that it started with, which would keep compactions from freeing
+                    // space.
                     entries.refresh();
                     entries.seek(Arrays.copyOf(place, place.length + 1));
                 } else {
@@ -114,7 +115,7 @@ final class RowMigration {
         return databases;
     }
 
-    /// Returns the database of the row.
+    /// Adds the writes that migrate one row to `batch`. Returns the database of the row.
     private static int move(byte[] place, byte[] row, WriteBatch batch) throws RocksDBException {
         int group = RowKeys.groupIn(place);
         Key key = RowKeys.keyIn(place);

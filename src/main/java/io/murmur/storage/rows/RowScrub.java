@@ -17,10 +17,11 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileReader;
 import org.rocksdb.SstFileReaderIterator;
 
-/// Reads the files of [StoredRows] again and again, a page at a time, so that RocksDB verifies their checksums.
-/// Thread-safe.
+/// The scrub of [StoredRows]: reads all table files in repeated passes, one page at a time, so that RocksDB verifies
+/// their checksums. Thread-safe.
 ///
-/// It opens the files itself: the database would answer from its cache, and skip rows that newer ones hide.
+/// The scrub opens the files directly. Reads through the database would be served from the cache, and would skip rows
+/// that newer rows hide.
 public final class RowScrub {
 
     private static final double NANOS_PER_SECOND = 1e9;
@@ -32,12 +33,12 @@ public final class RowScrub {
     private final LongAdder flaws = new LongAdder();
     private volatile long finishedNanos = System.nanoTime();
 
-    // The walk through all files.
+    // The state of the current pass over all files.
     private final ArrayDeque<RowFiles.Table> left = new ArrayDeque<>();
     private long entries;
-    /// What the walk has not used yet of its time.
+    /// The time that remains of the interval for this pass.
     private long millisLeft;
-    /// What is open for the current file, the newest first.
+    /// The native objects that are open for the current file, newest first.
     private final ArrayDeque<AbstractImmutableNativeReference> owned = new ArrayDeque<>();
     private @Nullable SstFileReaderIterator current;
 
@@ -45,10 +46,10 @@ public final class RowScrub {
         this.settings = settings;
     }
 
-    /// Reads the next page, on a thread that may wait for the disk.
+    /// Reads the next page. Must be called on a thread that may block.
     ///
-    /// @return milliseconds until the next one is due
-    /// @throws UncheckedIOException when a file cannot be read
+    /// @return the milliseconds until the next page is due
+    /// @throws UncheckedIOException if a file cannot be read
     public synchronized long readPage(StoredRows stored) {
         if (current == null && left.isEmpty()) {
             left.addAll(stored.tables());
@@ -81,7 +82,7 @@ public final class RowScrub {
             current.seekToFirst();
         } catch (RocksDBException failed) {
             closeFile();
-            // A compaction that has replaced the file has verified it, too.
+            // A missing file was replaced by a compaction, which has also verified it.
             if (Files.exists(file)) {
                 throw failed;
             }
@@ -118,13 +119,13 @@ public final class RowScrub {
         owned.clear();
     }
 
-    /// Ends the walk and closes its file. The next page begins another walk.
+    /// Ends the current pass and closes its file. The next page starts a new pass.
     public synchronized void reset() {
         closeFile();
         left.clear();
     }
 
-    /// Counts damage, whoever has come across it.
+    /// Counts one case of damage, whether the scrub or another reader found it.
     public void noteFlaw() {
         flaws.increment();
     }
@@ -141,7 +142,7 @@ public final class RowScrub {
         return bytes.sum();
     }
 
-    /// Time since the last walk has ended; since the start, if none has.
+    /// Returns the time since the last pass ended, or since startup if no pass has ended.
     public double ageSeconds() {
         return (System.nanoTime() - finishedNanos) / NANOS_PER_SECOND;
     }

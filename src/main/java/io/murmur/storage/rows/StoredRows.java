@@ -18,46 +18,48 @@ import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The checkpointed rows of all groups of a shard. Thread-safe. The simulator has an implementation in memory.
+/// The checkpointed rows of all Raft and Paxos groups of a shard. [RocksRows] is the real implementation, and the
+/// simulator has one in memory. Thread-safe.
 public interface StoredRows extends AutoCloseable {
 
-    /// What a protocol stores together with the rows of a group. It may be written on another thread.
+    /// The protocol state that is stored together with the rows of a group. It may be encoded on another thread.
     @FunctionalInterface
     interface State {
         void writeTo(BytesWriter out);
     }
 
-    /// What is written for one group.
+    /// The changes that a checkpoint writes for one group.
     ///
-    /// @param rows the changed rows, null for deleted ones
+    /// @param rows the changed rows. A null value deletes the row
     record Changes(GroupId group, Map<Key, @Nullable Row> rows, State state) {}
 
-    /// A place among the stored expiry times, which are sorted by time and then by the bytes of their keys.
+    /// A position in the expiry index, which is sorted by time and then by the bytes of the key.
     record ExpiryMark(long millis, Value key) {
         public static final ExpiryMark NEVER = at(Item.NEVER);
 
-        /// Before all keys that expire at this time.
+        /// Returns the position before all keys that expire at this time.
         public static ExpiryMark at(long millis) {
             return new ExpiryMark(millis, Value.EMPTY);
         }
 
-        /// This mark, or an earlier one before all keys that expire at a time.
+        /// Returns the earlier of this position and the position before all keys that expire at `time`.
         public ExpiryMark including(long time) {
             return time > millis || time == Item.NEVER ? this : at(time);
         }
     }
 
-    /// Keys that have expired.
+    /// The result of a search for expired keys.
     ///
-    /// @param next the earliest expiry time that may be stored, including those of `keys` until they are deleted
-    /// @param hasMore whether so many expiry times were in the past that more are likely
+    /// @param next the earliest expiry entry that may still be stored. The entries of `keys` count until these keys
+    ///     are deleted
+    /// @param hasMore whether the search found enough past expiry times that more are likely
     record Ended(List<Key> keys, ExpiryMark next, boolean hasMore) {}
 
-    /// What a stored expiry time means.
+    /// The result of comparing an expiry entry with the row of its key.
     enum End {
-        /// The key expires then.
+        /// The key expires at the time of the entry.
         DUE,
-        /// The key does not exist, or expires at another time.
+        /// The entry is stale: the key does not exist, or expires at another time.
         GONE,
         /// The row is about to be written.
         CHANGING
@@ -69,110 +71,115 @@ public interface StoredRows extends AutoCloseable {
         End judge(Key key, long end);
     }
 
-    /// Writes rows with the states they belong to, in one step. They are on the disk after the next [#flush].
+    /// Writes rows and their protocol states atomically. They are durable after the next [#flush].
     ///
-    /// @param record the last record of the log that was synced before
+    /// @param record the last log record that was synced before this write
     void write(List<Changes> changes, long record) throws IOException;
 
-    /// Drops all that some groups have, durably.
+    /// Durably deletes all rows and the state of some groups.
     ///
-    /// @param blank the state with which each begins anew; null for one of which this node has no replica any more
-    /// @param firstRecord of the log that may concern them from now on
+    /// @param blank the new initial state of each group, or null if this node has stopped being a replica of the
+    ///     group
+    /// @param firstRecord the first log record that may belong to the new replicas
     void reset(SortedMap<GroupId, @Nullable State> blank, long firstRecord) throws IOException;
 
-    /// The first record of the log that concerns a group: earlier ones are of a replica that was dropped.
+    /// Returns the first log record that applies to a group. Earlier records belong to a replica that was dropped.
     long firstRecord(GroupId group);
 
-    /// About how much the rows take, those that wait for a flush included.
+    /// Returns the approximate size of the rows, including rows that are not flushed yet.
     long bytes();
 
-    /// How often rows were written since the start.
+    /// Returns the number of writes since startup.
     long writes();
 
-    /// How many keys a group has. Beyond `limit` rows in a database it is an estimate: rows are sorted by hash, so
-    /// the first ones tell by how far they reach how many there are.
+    /// Returns the number of keys of a group. The result is an estimate if a database has more than `limit` rows.
+    /// Rows are sorted by hash, so the total is extrapolated from the hash range that the first rows cover.
     ///
-    /// @param bytesMax how much to read at the most, as values may be large
+    /// @param bytesMax the maximum number of bytes to read, because values may be large
     long count(GroupId group, int limit, long bytesMax);
 
-    /// Whether so much was written or deleted that it should be flushed.
+    /// Returns whether enough rows were written or deleted that a flush is due.
     boolean isFull();
 
-    /// Whether so many entries of the files are deletions that [#reclaim] would make listings faster. On any
-    /// thread.
+    /// Returns whether the files have enough deletions that [#reclaim] would make scans faster. May be called from
+    /// any thread.
     boolean hasManyDeletions();
 
-    /// Brings to the disk what was written.
+    /// Makes all written rows durable.
     void flush() throws IOException;
 
     /// Begins a flush and does not wait for it. Writes can continue meanwhile.
     void beginFlush() throws IOException;
 
-    /// Whether a flush has begun whose rows are not on the disk yet.
+    /// Returns whether a flush has begun whose rows are not on disk yet.
     boolean isFlushing() throws IOException;
 
-    /// Runs one step of a compaction that frees space, on any thread.
+    /// Runs one step of a compaction that frees space. May be called from any thread.
     boolean reclaim(LongPredicate fits) throws IOException;
 
-    /// The files that hold rows now. Call it [#whileOpen].
+    /// Returns the files that currently hold rows. Must be called inside [#whileOpen].
     List<RowFiles.Table> tables();
 
-    /// About how much of the disk the rows take.
+    /// Returns the approximate size of the files on disk.
     long fileBytes();
 
-    /// The number of this start: greater than those of all earlier ones that these rows know, and at least `least`.
+    /// Stores and returns the number of this start of the node. It is at least `least`, and greater than all numbers
+    /// stored before.
     long nextStart(long least) throws IOException;
 
-    /// Of which incarnation of the node the rows are; 0 if nobody has said it.
+    /// Returns the incarnation of the node that the rows belong to, or 0 if none is stored.
     long incarnation();
 
-    /// Says of which incarnation of the node the rows are.
+    /// Stores the incarnation of the node that the rows belong to.
     void belongTo(long incarnation) throws IOException;
 
-    /// How many records the logs had that this node has replaced because of damage.
+    /// Returns the number of records in earlier logs that this node has replaced because of damage.
     long earlierRecords();
 
     /// Stores [#earlierRecords], durably.
     void followRecords(long earlier) throws IOException;
 
-    /// The last record of the log that was synced when rows were written last; 0 if there are none.
+    /// Returns the last log record that was synced before the latest write of rows, or 0 if there was no write.
     long knownRecord();
 
-    /// The state that the rows of a group belong to; null if nothing was written.
+    /// Returns the protocol state that was stored with the rows of a group, or null if nothing was written.
     byte @Nullable [] state(GroupId group);
 
     @Nullable
     Row find(GroupId group, Key key);
 
-    /// Reads a page, or brings the row of a key into the cache. On any thread, also while the rows are being
-    /// closed.
+    /// Reads a page of rows, or loads the row of one key into the cache. May be called from any thread, even while
+    /// the rows are being closed.
     ///
-    /// @return the page, else nothing
+    /// @return the page, or an empty list if `wanted` is a single key
     List<KeyedRow> load(GroupId group, WantedRows wanted);
 
-    /// Reads on any thread, also while the rows are being closed; null if they are.
+    /// Runs `reading` and keeps the rows open meanwhile. Returns null if they are already closed. May be called from
+    /// any thread.
     <T> @Nullable T whileOpen(Supplier<? extends @Nullable T> reading);
 
-    /// False if no stored row of this key has pages. It does not read the disk.
+    /// Returns false if the stored row of this key certainly has no pages. Does not read the disk.
     boolean mayHavePages(Key key);
 
-    /// Like [#find], unless the row is not cached and reads have lately been slow.
+    /// Like [#find], but avoids waiting for the disk.
     ///
-    /// @throws RowOnDisk in that case
+    /// @throws RowOnDisk if the row is not cached and recent reads have been slow
     @Nullable
     Row findCached(GroupId group, Key key);
 
-    /// A page of rows, see [Rows#after].
+    /// Returns a page of rows, see [Rows#after].
     List<KeyedRow> after(GroupId group, WantedRows page);
 
-    /// The rows of a group as they are now, until they are released or closed. For the thread that closes them.
+    /// Returns a snapshot of the rows of a group. It is valid until it is released or the rows are closed. Must be
+    /// used on the thread that closes the rows.
     FrozenRows.Stored freeze(GroupId group);
 
-    /// Keys that have expired by `wallMillis`, the longest ended first.
+    /// Returns keys that have expired by `wallMillis`, earliest first.
     ///
-    /// @param from no expiry time stands before it. Entries that were deleted there would take long to step over
-    /// @param limit the most keys, at least 1
-    /// @param judge compares them with the rows. What is left of replaced rows is removed
+    /// @param from a position before which there is no expiry entry. Starting there avoids skipping many deleted
+    ///     entries
+    /// @param limit the maximum number of keys, at least 1
+    /// @param judge compares each expiry entry with its row. Stale entries are deleted
     Ended endedBy(GroupId group, ExpiryMark from, long wallMillis, int limit, EndJudge judge);
 
     @Override

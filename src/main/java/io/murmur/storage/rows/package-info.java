@@ -1,4 +1,5 @@
-/// The rows of groups with a leader, in a RocksDB of their own.
+/// Stores the checkpointed rows of a shard's Raft and Paxos groups in a separate RocksDB database. [StoredRows] is
+/// the entry point.
 @NullMarked
 package io.murmur.storage.rows;
 
