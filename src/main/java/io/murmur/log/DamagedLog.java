@@ -2,7 +2,7 @@ package io.murmur.log;
 
 import java.io.IOException;
 
-/// The log lacks something that was on the disk. It is not opened, and its files are left as they are.
+/// The log lacks data that was once on disk. The log is not opened, and its files are left unchanged.
 public final class DamagedLog extends IOException {
 
     private static final long serialVersionUID = 1L;
@@ -23,7 +23,7 @@ public final class DamagedLog extends IOException {
         return file;
     }
 
-    /// Where in the file the damage begins.
+    /// Returns the byte offset in the file at which the damage begins.
     public long position() {
         return position;
     }

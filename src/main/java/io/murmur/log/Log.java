@@ -12,39 +12,41 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Records of bytes, numbered from 1, that are on the disk once [Listener#synced] has named their number. For one
-/// thread.
+/// The write-ahead log of the shard: a sequence of byte records, numbered from 1 and stored in preallocated segment
+/// files. A record is durable once [Listener#synced] has reported its number. Not thread-safe.
 ///
-/// [#append] writes, [#sync] makes durable: a caller can send to other nodes between the two. Records are replayed in
-/// their order when the log is opened again, until [#release] says that they are not needed.
+/// [#append] writes a record and [#sync] makes it durable, so the caller can send messages to other nodes in between.
+/// Opening the log replays, in order, the records that were not released with [#release].
 ///
-/// States:
-/// - Running -> Failed: a write or sync failed. What the disk holds is unknown until the log is opened again, so
-///   nothing is written or synced any more, and nobody is told that anything is on the disk. Every later call fails.
+/// State changes:
+///
+/// - Running -> Failed: a write or sync failed. The contents of the disk are unknown until the log is reopened.
+///   Nothing more is written, synced or reported as durable, and every later call fails.
 /// - Running -> Closed.
 ///
-/// A full disk is no failure: [#hasRoom] says in time that there is no further segment.
+/// A full disk does not fail the log, because [#hasRoom] reports in advance that no further segment is ready.
 public final class Log implements AutoCloseable {
 
     private static final int BUFFER_SECTORS = 512;
 
-    /// Takes the records of a log that is opened.
+    /// Receives the records that are replayed when a log is opened.
     public interface Reader {
 
-        /// Takes the next record. Its bytes are valid during this call only.
+        /// Receives the next record. `bytes` is valid only during this call.
         void record(long number, ByteBuffer bytes);
     }
 
-    /// Is told what became of syncs.
+    /// Receives the results of syncs.
     ///
-    /// Syncs run on the thread that calls [Log#sync] today, and so do these calls, before it returns. Callers must
-    /// not rely on it: a log may sync on a thread of its own.
+    /// The methods currently run inside [Log#sync], on the calling thread. Callers must not rely on this, because a
+    /// log may sync on its own thread.
     public interface Listener {
 
-        /// All records up to this number are on the disk.
+        /// Reports that all records up to `number` are on disk.
         void synced(long number);
 
-        /// The log has failed, and the node must end. Told once, perhaps by the thread that makes segments.
+        /// Reports that the log has failed and the node must stop. Called once, possibly on the thread that creates
+        /// segments.
         void failed(IOException cause);
     }
 
@@ -52,13 +54,14 @@ public final class Log implements AutoCloseable {
     private final Listener listener;
     private final LogFailure failure;
     private final SegmentSupply supply;
-    /// Segments with records that are needed, the oldest first. The last one takes more.
+    /// The segments whose records are still needed, oldest first. New records go to the last segment.
     private final Deque<Segment> segments = new ArrayDeque<>();
-    /// Those that were written to since the last sync.
+    /// The segments that were written to since the last sync.
     private final List<Segment> unsynced = new ArrayList<>();
     private final Sector sector = new Sector();
     private final ByteBuffer buffer;
-    /// Tells the records of this process from those that an earlier one wrote and lost.
+    /// The number of this opening of the log. It distinguishes the records of this process from unsynced records that
+    /// an earlier process left behind.
     private final int opening;
     private Segment current;
     private long last;
@@ -77,24 +80,22 @@ public final class Log implements AutoCloseable {
         this.current = segments.getLast();
     }
 
-    /// Opens the log in `folder`, which is created if it is not there, and replays its records. An empty folder is a
-    /// new log.
+    /// Opens the log in `folder` and replays its records. A missing or empty directory gives a new log.
     ///
-    /// Nobody may act on a record before this method returns: only then it is on the disk. If it throws, what was
-    /// replayed is worth nothing.
+    /// The caller must not act on a record before this method returns, because the record may not be durable until
+    /// then. If the method throws, the caller must discard the replayed records.
     ///
-    /// @param known the last record that the caller knows to have been synced, from what it keeps elsewhere; 0 if
-    ///     none
-    /// @throws DamagedLog when something is missing that was on the disk
+    /// @param known the last record that the caller knows from its own storage to have been synced, or 0 if none
+    /// @throws DamagedLog if data is missing that was once on disk
     public static Log open(Path folder, LogSettings settings, long known, Reader reader, Listener listener)
             throws IOException {
         long log = RandomGenerator.getDefault().nextLong();
         return open(new LogFolder(folder), settings, log, known, reader, listener);
     }
 
-    /// The same on any disk.
+    /// Opens a log on the given disk, which may be simulated.
     ///
-    /// @param log the number of the log if it is new, by which it knows its own files
+    /// @param log the id to give to a new log. The log recognizes its own files by this id
     public static Log open(LogDisk disk, LogSettings settings, long log, long known, Reader reader, Listener listener)
             throws IOException {
         LogFailure failure = new LogFailure(listener, settings.safeguards());
@@ -102,42 +103,42 @@ public final class Log implements AutoCloseable {
         return new Log(settings, listener, failure, opener.open(reader));
     }
 
-    /// The number of the last record, synced or not. 0 in a new log.
+    /// Returns the number of the last record, synced or not. Returns 0 for a new log.
     public long last() {
         return last;
     }
 
-    /// The first record of the segment that is being written. Only earlier records can be released.
+    /// Returns the first record of the segment that is being written. Only earlier records can be released.
     public long firstOfSegment() {
         return current.firstRecord();
     }
 
-    /// How long a record may be: it must fit into a segment.
+    /// Returns the maximum length of a record, which must fit into one segment.
     public int recordBytesMax() {
         return settings.recordBytesMax();
     }
 
-    /// Whether the next record surely has a place, however long it is. While this is false, refuse what can be
-    /// refused, and call [#makeRoom] now and then.
+    /// Returns whether there is certainly space for the next record, whatever its length. While this is false, the
+    /// caller should reject all writes that it can, and call [#makeRoom] periodically.
     public boolean hasRoom() {
         return supply.isReady();
     }
 
-    /// Why there was no room when the log last tried to make some; null if there was.
+    /// Returns the error of the last attempt to create a segment, or null if there was enough space.
     public @Nullable IOException shortage() {
         return supply.shortage();
     }
 
-    /// Has missing segments made in the background. The log does so itself when it begins a segment and when some are
-    /// released.
+    /// Starts creating spare segments in the background. The log also does this whenever it begins or releases a
+    /// segment.
     public void makeRoom() {
         supply.order();
     }
 
-    /// Writes the bytes that remain in `record`, which is left as it is, and returns their number. They are not on
-    /// the disk before a [#sync].
+    /// Writes the remaining bytes of `record` without changing the buffer, and returns the record's number. The
+    /// record is not durable before the next [#sync].
     ///
-    /// @throws LogFull when the disk has no room: nothing was written, and the log goes on
+    /// @throws LogFull if the disk is full. Nothing was written, and the log stays usable
     public long append(ByteBuffer record) throws IOException {
         failure.check();
         Invariant.check(record.remaining() <= recordBytesMax(), "a record must fit into a segment of the log");
@@ -174,7 +175,7 @@ public final class Log implements AutoCloseable {
         int from = record.position();
         for (int done = 0; done < count; done += BUFFER_SECTORS) {
             int part = Math.min(BUFFER_SECTORS, count - done);
-            // Linux reads a page from the disk before it changes a part of it, unless it is in the cache.
+            // Write whole pages. Linux would read an uncached page from disk before changing a part of it.
             buffer.clear().limit(Sector.pageFrom(part) * Sector.BYTES);
             for (int i = part; i < Sector.pageFrom(part); i++) {
                 Sector.blank(buffer, i * Sector.BYTES);
@@ -190,8 +191,7 @@ public final class Log implements AutoCloseable {
         current.add(count);
     }
 
-    /// Makes everything durable that was appended so far. [Listener#synced] is called when it is, and
-    /// [Listener#failed] if it cannot be.
+    /// Makes all appended records durable. Calls [Listener#synced] on success and [Listener#failed] on failure.
     public void sync() throws IOException {
         failure.check();
         long upTo = last;
@@ -216,10 +216,10 @@ public final class Log implements AutoCloseable {
         unsynced.clear();
     }
 
-    /// Says that records before `record` are not needed any more. Their files are used again once all records in them
-    /// are released, so a later start may still replay some.
+    /// Declares that the records before `record` are not needed any more. A segment is reused only when all of its
+    /// records are released, so a later start may still replay some released records.
     ///
-    /// @param record at most the one behind the last that is synced
+    /// @param record at most the number of the last synced record plus 1
     public void release(long record) {
         Invariant.check(record <= synced + 1, "only what is on the disk can be released");
         boolean isReleased = false;
@@ -235,7 +235,7 @@ public final class Log implements AutoCloseable {
         }
     }
 
-    /// Closes the files. What was not synced may be lost.
+    /// Closes the files. Records that were not synced may be lost.
     @Override
     public void close() throws IOException {
         failure.close();

@@ -4,22 +4,22 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/// The folder of a log. Tests replace it by one whose power can be cut.
+/// The directory that holds the files of a log. Tests use an implementation that simulates power failures.
 public interface LogDisk {
 
     List<String> names() throws IOException;
 
-    /// Opens a file for reading and writing, and creates it if it is not there.
+    /// Opens a file for reading and writing, and creates it if needed.
     File open(String name) throws IOException;
 
     void rename(String from, String to) throws IOException;
 
     void delete(String name) throws IOException;
 
-    /// Makes the names of files durable. The files themselves have a sync of their own.
+    /// Makes created, renamed and deleted file names durable. The contents of a file need [File#sync].
     void sync() throws IOException;
 
-    /// What a message calls the file.
+    /// Returns the path of a file, for error messages.
     String pathOf(String name);
 
     /// An open file.
@@ -33,7 +33,7 @@ public interface LogDisk {
         /// Writes everything that remains in `from`.
         void write(ByteBuffer from, long at) throws IOException;
 
-        /// Makes the bytes durable, and the length if it has changed.
+        /// Makes the contents and the length of the file durable.
         void sync() throws IOException;
 
         void close() throws IOException;

@@ -5,7 +5,7 @@ import io.murmur.machine.Safeguards;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// Why a log takes nothing more. Thread-safe.
+/// Records that a log has failed or is closed, and why. Thread-safe.
 final class LogFailure {
 
     private final Log.Listener listener;
@@ -17,19 +17,19 @@ final class LogFailure {
         this.safeguards = safeguards;
     }
 
-    /// Ends the log, and tells the listener if this is the first failure.
+    /// Marks the log as failed. Notifies the listener unless the log has already failed or is closed.
     void fail(IOException failure) {
         if (cause.compareAndSet(null, failure)) {
             listener.failed(failure);
         }
     }
 
-    /// Ends the log without a failure.
+    /// Marks the log as closed, without notifying the listener.
     void close() {
         cause.compareAndSet(null, new IOException("the log is closed"));
     }
 
-    /// Throws if the log has ended.
+    /// Throws if the log has failed or is closed.
     void check() throws IOException {
         IOException failure = cause.get();
         if (failure != null && safeguards.has(Safeguard.STOP_AFTER_FAILURE)) {

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A folder of the file system.
+/// The [LogDisk] of production: a directory of the real file system.
 final class LogFolder implements LogDisk {
 
     private final Path folder;
 
-    /// Creates `folder` if it is not there.
+    /// Creates `folder` if it does not exist.
     LogFolder(Path folder) throws IOException {
         this.folder = folder;
         if (!Files.isDirectory(folder)) {
@@ -110,7 +110,7 @@ final class LogFolder implements LogDisk {
             }
         }
 
-        /// Java's own message lacks the file.
+        /// Adds the path of the file to an error, because Java's own message lacks it.
         private IOException failed(String what, IOException cause) {
             return new IOException(what + " " + path + ": " + cause.getMessage(), cause);
         }

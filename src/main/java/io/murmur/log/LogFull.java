@@ -2,8 +2,8 @@ package io.murmur.log;
 
 import java.io.IOException;
 
-/// The disk had no room for another segment, so nothing of the record was written. The log goes on once there is
-/// room.
+/// The disk had no space for another segment, so no part of the record was written. The log accepts records again
+/// once there is space.
 public final class LogFull extends IOException {
 
     private static final long serialVersionUID = 1L;

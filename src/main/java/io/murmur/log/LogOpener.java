@@ -5,14 +5,14 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Opens the files of a log, and has them replayed. Changes nothing before everything was judged.
+/// Opens the files of a [Log] and replays them with [Recovery]. No file is changed until all checks have passed.
 final class LogOpener {
 
-    /// What a log begins with.
+    /// The initial state of an opened log.
     ///
-    /// @param opening greater than that of every earlier start
-    /// @param last number of the last record
-    /// @param segments those that hold records, the oldest first, and the one for the next record
+    /// @param opening the number of this opening, which is greater than that of every earlier one
+    /// @param last the number of the last record
+    /// @param segments the segments that hold records, oldest first. The last one receives the next record
     record Start(SegmentSupply supply, int opening, long last, List<Segment> segments) {}
 
     private final LogDisk disk;
@@ -21,8 +21,8 @@ final class LogOpener {
     private final long known;
     private final SegmentList list;
 
-    /// @param log the number of the log, if it is a new one
-    /// @param known the last record that must be there
+    /// @param log the id to give to a new log
+    /// @param known the last record that the log must contain
     LogOpener(LogDisk disk, LogSettings settings, LogFailure failure, long log, long known) throws IOException {
         this.disk = disk;
         this.settings = settings;
@@ -57,16 +57,19 @@ final class LogOpener {
         while (fitting < found.size() && found.get(fitting).sectors() == settings.sectors()) {
             fitting++;
         }
-        // A file that the list does not name must not hold anything that looks like a record of its own.
+        // These spare segments are about to leave the list. An unlisted file must not appear to hold records, so
+        // clear their first sector.
         for (Segment other : found.subList(fitting, found.size())) {
             other.file().write(ByteBuffer.allocateDirect(Sector.BYTES), Sector.PAGE * Sector.BYTES);
             other.file().sync();
         }
-        // Also if nothing has changed: the kernel may have the list in memory only, and each opening needs a number.
+        // Write the list even if it is unchanged. It may exist only in the page cache, and each opening needs a new
+        // number.
         SegmentList.Content now = list.content();
         list.write(new SegmentList.Content(now.log(), now.first(), now.firstRecord(), now.first() + fitting - 1));
         int opening = (int) list.version();
-        // Only now: a power cut could bring back a list that names them.
+        // Delete files only after the list is durable. Before that, a power failure could bring back a list that
+        // names them.
         for (String name : unlisted) {
             disk.delete(name);
         }
@@ -96,7 +99,8 @@ final class LogOpener {
         return first;
     }
 
-    /// Files that were being made, or were not needed any more, when the process ended.
+    /// Returns the segment files that are not on the list. They were being created or discarded when the process
+    /// ended.
     private List<String> unlisted() throws IOException {
         List<String> names = new ArrayList<>();
         SegmentList.Content content = list.content();
@@ -114,7 +118,8 @@ final class LogOpener {
         return names;
     }
 
-    /// A segment takes records only once it is on the list. So the list is an older copy if one behind it has some.
+    /// Returns whether a segment file holds records. A segment receives records only after it is on the list, so
+    /// records in a later segment prove that the list is outdated.
     private boolean hasRecords(long number) throws IOException {
         LogDisk.File file = disk.open(Segment.nameOf(number));
         ByteBuffer first = ByteBuffer.allocateDirect(Sector.BYTES);

@@ -5,15 +5,16 @@ import io.murmur.machine.Safeguards;
 import java.util.concurrent.Executor;
 import java.util.function.LongPredicate;
 
-/// Settings of a log.
+/// The settings of a [Log].
 ///
-/// @param segmentBytes size of each file, a multiple of 4096; a record must fit into one
-/// @param segmentsAhead how many empty files are kept ready, at least 1
-/// @param segmentsKept how many files that are no longer needed wait for their next use, beyond those; others are
+/// @param segmentBytes the size of each segment file, a multiple of 4096. A record must fit into one segment
+/// @param segmentsAhead the number of empty segments to keep ready, at least 1
+/// @param segmentsKept the number of released segments to keep for reuse, in addition to `segmentsAhead`. Others are
 ///     deleted
-/// @param hasRoomFor whether the disk may be filled with so many bytes more; asked before a new file is made
-/// @param background makes files, which takes as long as writing them whole; must take tasks until the log is closed
-/// @param safeguards all of them in production
+/// @param hasRoomFor tests whether the disk has space for a given number of bytes; called before a file is created
+/// @param background the executor that creates files, which means writing them in full. It must accept tasks until
+///     the log is closed
+/// @param safeguards the enabled safety rules. Only tests disable any
 public record LogSettings(
         long segmentBytes,
         int segmentsAhead,
@@ -33,7 +34,7 @@ public record LogSettings(
         Invariant.check(segmentsAhead >= 1, "at least one segment is kept ready");
     }
 
-    /// How long a record may be: it must fit into a segment.
+    /// Returns the maximum length of a record, which must fit into one segment.
     public int recordBytesMax() {
         return (int) Math.min(Integer.MAX_VALUE - 8L, ((long) sectors() - Sector.PAGE) * Sector.ROOM);
     }

@@ -9,34 +9,33 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/// Reads the records of a log at its start, and tells its end from damage.
+/// Replays the records of a log at startup, and distinguishes the end of the log from damage. It relies on one
+/// property of disks: a sector of 512 bytes is written completely or not at all.
 ///
-/// **Where the log ends.** Records are written one behind the other, and a sync covers all that were written before
-/// it. So a power cut leaves every record up to the last sync, and any sectors of later ones. A sector that was not
-/// written still has what was there before: zeros, or a sector that names the earlier use of its file, or an earlier
-/// opening of the log. The log ends before the first record of which a sector *was never written*: neither that
-/// record nor any behind it can have been synced.
+/// **The end of the log.** Records are written in sequence, and a sync covers all earlier records. A power failure
+/// therefore leaves every record up to the last sync, and arbitrary sectors of later records. An unwritten sector
+/// keeps its old content: zeros, or a sector from an earlier use of the file or an earlier opening of the log. The
+/// log ends before the first record that has an *unwritten* sector, because neither that record nor a later one can
+/// have been synced.
 ///
-/// **What is damage.** If every sector of the next record was written, and one is not as it was written, the record
-/// may have been synced. The same holds for a first sector that is neither old nor new: it hides how long the record
-/// is.
+/// **Damage.** If all sectors of the next record were written and one is corrupt, the record may have been synced, so
+/// the log is damaged. The same holds for a first sector that is neither old nor new, because the length of the
+/// record is then unknown.
 ///
-/// A disk may also lose a write so that old bytes come back, and a file may be replaced by an older copy. Then the
-/// log seems to end too early. But each sector says which records were synced when it was written, and that stays
-/// true for ever. So everything behind the end is read, and no sector may say that more was synced. The caller, too,
-/// says up to which record it knows the log from elsewhere.
+/// **Lost writes.** A disk may lose a write so that old bytes reappear, or a file may be replaced by an older copy.
+/// The log then seems to end too early. To detect this, each sector stores which records were synced when it was
+/// written. Recovery reads all sectors after the end, and none may report a later synced record. The caller also
+/// passes the last record that it knows from its own storage.
 ///
-/// **What nobody here can notice:** old bytes came back in place of the very last records. Then the disk is as if
-/// they had never been written, and only the caller or other nodes know better.
+/// **Undetectable loss.** If old bytes reappear in place of the very last records, the disk looks as if these records
+/// were never written. Only the caller or other nodes can notice that.
 ///
-/// All this rests on one property of disks: 512 bytes are written whole or not at all.
-///
-/// The last records may be in the kernel's memory only: the process was killed before it synced them, or a sync
-/// failed, after which the kernel takes them for written. They are written again and synced before anybody acts on
-/// them.
+/// **Unsynced records.** The last records may exist only in the page cache. Either the process was killed before it
+/// synced them, or a sync failed and the kernel marked them as written. Recovery rewrites and syncs them before the
+/// caller acts on them.
 final class Recovery {
 
-    /// Where a record begins that no later one calls synced.
+    /// The position of a record that no later record reports as synced.
     private record Mark(long number, int segment, int sector) {}
 
     private final LogDisk disk;
@@ -49,13 +48,13 @@ final class Recovery {
     private byte[] record = new byte[0];
     private int length;
     private int opening;
-    /// Where [#find] met damage.
+    /// The sector at which [#find] found damage.
     private int damaged;
     private long last;
     private int current;
 
-    /// @param segments all that the list names, the oldest first
-    /// @param firstRecord number of the first record in the first of them
+    /// @param segments all segments on the [SegmentList], oldest first
+    /// @param firstRecord the number of the first record in the first segment
     Recovery(LogDisk disk, Safeguards safeguards, Log.Reader reader, List<Segment> segments, long firstRecord) {
         this.disk = disk;
         this.safeguards = safeguards;
@@ -66,12 +65,12 @@ final class Recovery {
         this.last = firstRecord - 1;
     }
 
-    /// The number of the last record.
+    /// Returns the number of the last record.
     long last() {
         return last;
     }
 
-    /// The place in the list of the segment in which the log goes on.
+    /// Returns the index of the segment in which the log continues.
     int current() {
         return current;
     }
@@ -100,8 +99,8 @@ final class Recovery {
         }
     }
 
-    /// Looks for the next record behind the last one, and then at the start of the next segment, where it is if it
-    /// did not fit.
+    /// Looks for the next record directly after the last one. Then looks at the start of the next segment, where a
+    /// record goes if it does not fit.
     private Kind findNext() throws IOException {
         Kind here = find(current, segments.get(current).end());
         if (here == Kind.WRITTEN || current + 1 == segments.size()) {
@@ -118,7 +117,7 @@ final class Recovery {
         return here;
     }
 
-    /// Reads the record behind the last one, if it begins at this sector.
+    /// Reads the next record if it begins at sector `from` of the segment `index`.
     private Kind find(int index, int from) throws IOException {
         Segment segment = segments.get(index);
         damaged = from;
@@ -129,7 +128,7 @@ final class Recovery {
         int at = sectors.load(segment, from);
         int writtenIn = Sector.opening(sectors.buffer(), at);
         boolean isLost = writtenIn < opening && safeguards.has(Safeguard.SKIP_LOST_RECORDS);
-        // At the start of the next segment there may also be a record behind the one that is looked for.
+        // The next segment may also begin with a later record than the one being searched for.
         if (isLost || Sector.number(sectors.buffer(), at) != last + 1) {
             return Kind.BEFORE;
         }
@@ -154,7 +153,8 @@ final class Recovery {
         return found;
     }
 
-    /// Judges a sector of the next record, whose first one was written in the given opening of the log.
+    /// Classifies a sector of the next record. `writtenIn` is the opening of the log that wrote the record's first
+    /// sector.
     private Kind partOf(Segment segment, int number, int writtenIn) throws IOException {
         Kind kind = sectors.kindOf(segment, number);
         if (kind != Kind.WRITTEN) {

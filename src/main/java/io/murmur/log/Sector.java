@@ -3,22 +3,29 @@ package io.murmur.log;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/// The format of the 512 bytes that a disk writes whole or not at all. Not thread-safe, as it keeps a checksum.
+/// The format of a sector: the 512 bytes that a disk writes completely or not at all. Not thread-safe, because an
+/// instance reuses its checksum object.
 ///
-/// Every sector begins with the checksum of the rest of it. One that holds a part of a record goes on with the length
-/// of the record, the place of the sector, the number of the record, the opening of the log in which it was written,
-/// and how many records up to this one were not yet known to be synced.
+/// Every sector begins with the checksum of its remaining bytes. In a sector that holds part of a record, the header
+/// continues with:
+///
+/// - the length of the record,
+/// - the sector's place in the log (see [#placeOf]),
+/// - the number of the record,
+/// - the opening of the log that wrote the sector,
+/// - the number of records up to this one that were not yet known to be synced.
 final class Sector {
 
     static final int BYTES = 512;
-    /// Records begin at multiples of so many sectors, which is what a kernel writes at least. So what was synced is
-    /// never written again, whatever the power does meanwhile, and no record changes while the kernel writes it.
+    /// The number of sectors in a page, the smallest unit that the kernel writes. Each record begins on a new page.
+    /// So synced data is never rewritten, where a power failure could damage it, and no record changes while the
+    /// kernel writes it.
     static final int PAGE = 8;
-    /// Where the content begins.
+    /// The length of the header, after which the content begins.
     static final int HEAD = 32;
-    /// Bytes of a record in a sector.
+    /// The number of record bytes that one sector holds.
     static final int ROOM = BYTES - HEAD;
-    /// A segment has fewer sectors than this, so that one number tells segment and sector.
+    /// The limit on the sectors of a segment. It lets one number encode both segment and sector.
     static final int PLACES = 1 << 24;
 
     private static final int LENGTH = 4;
@@ -30,22 +37,23 @@ final class Sector {
 
     private final CRC32C checksum = new CRC32C();
 
-    /// Where a sector belongs, as it is written into it.
+    /// Returns the place of a sector: its segment and its index as one number, which is stored in the header.
     static long placeOf(long segment, int sector) {
         return segment * PLACES + sector;
     }
 
-    /// How many sectors a record of `length` bytes takes.
+    /// Returns the number of sectors that a record of `length` bytes needs.
     static int countOf(int length) {
         return length == 0 ? 1 : (length - 1) / ROOM + 1;
     }
 
-    /// The place of the next record if the last one ends at `sector`.
+    /// Rounds `sector` up to the next page boundary, where the next record can begin.
     static int pageFrom(int sector) {
         return (sector + PAGE - 1) / PAGE * PAGE;
     }
 
-    /// Writes the bytes of `record` from `from` on, as many as fit, into the sector at `at`, without its head.
+    /// Copies as many bytes of `record` as fit, starting at `from`, into the sector at offset `at`. Also writes the
+    /// record's length, but not the rest of the header.
     static void fill(ByteBuffer out, int at, ByteBuffer record, int from) {
         int part = Math.min(ROOM, record.limit() - from);
         out.put(at + HEAD, record, from, part);
@@ -53,12 +61,12 @@ final class Sector {
         out.putInt(at + LENGTH, record.remaining());
     }
 
-    /// Makes the sector at `at` look as in a new file.
+    /// Fills the sector at offset `at` with zeros, as in a new file.
     static void blank(ByteBuffer out, int at) {
         out.put(at, ZEROS);
     }
 
-    /// Writes the rest of the head, and completes the sector.
+    /// Writes the rest of the header, including the checksum.
     void seal(ByteBuffer out, int at, long place, int opening, long number, long synced) {
         out.putLong(at + PLACE, place);
         out.putLong(at + NUMBER, number);
@@ -67,7 +75,7 @@ final class Sector {
         seal(out, at);
     }
 
-    /// Writes the checksum of a sector whose other bytes are there.
+    /// Writes the checksum. All other bytes of the sector must be in place.
     void seal(ByteBuffer out, int at) {
         out.putInt(at, checksumOf(out, at));
     }
@@ -85,7 +93,7 @@ final class Sector {
         return (int) checksum.getValue();
     }
 
-    /// Whether all bytes are zero, as in a new file.
+    /// Returns whether all bytes of the sector are zero, as in a new file.
     static boolean isBlank(ByteBuffer in, int at) {
         int from = at;
         while (from < at + BYTES && in.getLong(from) == 0) {
@@ -110,7 +118,7 @@ final class Sector {
         return in.getInt(at + OPENING);
     }
 
-    /// The last record that was known to be synced when this sector was written.
+    /// Returns the last record that was known to be synced when this sector was written.
     static long synced(ByteBuffer in, int at) {
         return number(in, at) - in.getInt(at + UNSYNCED);
     }

@@ -4,18 +4,18 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/// Reads sectors of segments, many at a time, and judges each. Not thread-safe.
+/// Reads the sectors of segments through a buffer, and classifies them for [Recovery]. Not thread-safe.
 final class SectorReader {
 
     private static final int SECTORS_MAX = 512;
 
-    /// What a sector holds.
+    /// The state of a sector.
     enum Kind {
-        /// What was written for this place since the segment was begun.
+        /// The sector was written for this place during the current use of the segment.
         WRITTEN,
-        /// What was there before: zeros, or a sector of an earlier use of the file.
+        /// The sector has its old content: zeros, or data from an earlier use of the file.
         BEFORE,
-        /// Neither.
+        /// The sector has a wrong checksum, or belongs to another place.
         DAMAGED
     }
 
@@ -25,13 +25,13 @@ final class SectorReader {
     private @Nullable Segment segment;
     private int first;
 
-    /// @param segmentMax sectors of the largest segment
+    /// @param segmentMax the number of sectors in the largest segment
     SectorReader(int segmentMax) {
         this.sectors = Math.min(SECTORS_MAX, segmentMax);
         this.buffer = ByteBuffer.allocateDirect(sectors * Sector.BYTES);
     }
 
-    /// Makes a sector available in [#buffer], and returns where it is there.
+    /// Loads a sector into [#buffer] if needed, and returns its offset in the buffer.
     int load(Segment wanted, int number) throws IOException {
         if (wanted != segment || number < first || number >= first + sectors) {
             segment = wanted;

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.regex.Pattern;
 
-/// An open file of the log. The first sector says which log and which part of it this is. Records begin in the next
-/// page.
+/// An open segment file of the log. Its first sector is a header with the id of the log and the number of the
+/// segment. Records begin in the next page.
 final class Segment {
 
     static final Pattern NAME = Pattern.compile("\\d{12}\\.log");
@@ -23,7 +23,7 @@ final class Segment {
     private long firstRecord;
     private int end = Sector.PAGE;
 
-    /// @param sectors in the file, with the first one
+    /// @param sectors the number of sectors in the file, including the header
     Segment(long number, LogDisk.File file, int sectors) {
         this.number = number;
         this.file = file;
@@ -50,7 +50,8 @@ final class Segment {
         return sectors;
     }
 
-    /// The number of the first record in it. A segment that holds none is given the next number.
+    /// Returns the number of the first record. For an empty segment, this is the number that the next record will
+    /// get.
     long firstRecord() {
         return firstRecord;
     }
@@ -59,12 +60,12 @@ final class Segment {
         firstRecord = record;
     }
 
-    /// Where the next record begins.
+    /// Returns the sector at which the next record begins.
     int end() {
         return end;
     }
 
-    /// Notes that a record of `count` sectors was added.
+    /// Advances the end past a new record of `count` sectors.
     void add(int count) {
         end = Sector.pageFrom(end + count);
     }
@@ -73,7 +74,7 @@ final class Segment {
         return count <= sectors - end;
     }
 
-    /// Makes the file this segment. It takes effect with the next sync.
+    /// Writes the header that identifies the file as this segment. The header is durable after the next sync.
     void writeHead(long log) throws IOException {
         ByteBuffer head = ByteBuffer.allocateDirect(Sector.BYTES);
         head.putInt(Integer.BYTES, FORMAT).putLong(MAGIC_AT, MAGIC);
@@ -82,9 +83,9 @@ final class Segment {
         file.write(head, 0);
     }
 
-    /// Opens a file that the list of segments names.
+    /// Opens a segment that is on the [SegmentList].
     ///
-    /// @throws DamagedLog when it is not that segment, or not all of it
+    /// @throws DamagedLog if the file is missing, has the wrong size, or is not that segment
     static Segment open(LogDisk disk, long number, long log) throws IOException {
         String name = nameOf(number);
         if (!disk.names().contains(name)) {

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/// The file that says which segments belong to the log. Not thread-safe.
+/// The file that lists the segments of the log. Not thread-safe.
 ///
-/// It has two places of one sector each, and a change is written over the older one. So a power cut leaves the old or
-/// the new list, and a change needs no room on a full disk.
+/// The file has two slots of one sector each, and a change overwrites the older slot. So a power failure leaves
+/// either the old or the new list, and a change needs no free disk space.
 final class SegmentList {
 
     static final String NAME = "segments";
@@ -20,15 +20,15 @@ final class SegmentList {
     private static final int FIRST_AT = 32;
     private static final int FIRST_RECORD_AT = 40;
     private static final int LAST_AT = 48;
-    /// The places are in different pages of the kernel.
+    /// The distance between the slots, which puts them into different kernel pages.
     private static final int SLOT_BYTES = 4096;
 
-    /// What the list says.
+    /// The contents of the list.
     ///
-    /// @param log a random number that every segment of this log carries
-    /// @param first number of the oldest segment
-    /// @param firstRecord number of its first record, also if it has none yet
-    /// @param last number of the newest segment; less than `first` if there is none
+    /// @param log the random id that every segment of this log carries
+    /// @param first the number of the oldest segment
+    /// @param firstRecord the number of the first record in that segment, even if the record is not written yet
+    /// @param last the number of the newest segment, or less than `first` if there is none
     record Content(long log, long first, long firstRecord, long last) {}
 
     private final LogDisk.File file;
@@ -43,10 +43,10 @@ final class SegmentList {
         this.version = version;
     }
 
-    /// Reads the list, or begins a new one in an empty folder.
+    /// Reads the list, or creates a new list in an empty directory.
     ///
-    /// @param log the number of a new log
-    /// @param known the last record that must be there
+    /// @param log the id to give to a new log
+    /// @param known the last record that the log must contain
     static SegmentList open(LogDisk disk, long log, long known) throws IOException {
         boolean isEmpty = disk.names().stream()
                 .noneMatch(name -> Segment.NAME.matcher(name).matches());
@@ -62,7 +62,8 @@ final class SegmentList {
         if (even != null && odd != null) {
             return even.version > odd.version ? even : odd;
         }
-        // A new log writes both places before it makes its first segment.
+        // A new log writes both slots before it creates a segment. So a blank slot is valid only if there are no
+        // segments.
         @Nullable SegmentList only = even == null ? odd : even;
         if (!isEmpty || (only != null && only.content.last() >= only.content.first())) {
             throw new DamagedLog(disk.pathOf(NAME), even == null ? 0 : SLOT_BYTES, "a part of the list is gone");
@@ -75,7 +76,7 @@ final class SegmentList {
         return fresh;
     }
 
-    /// The list as one place has it; null if nothing was written there.
+    /// Reads the list in one slot. Returns null if the slot was never written.
     private static @Nullable SegmentList slotOf(LogDisk disk, LogDisk.File file, int slot) throws IOException {
         ByteBuffer in = ByteBuffer.allocateDirect(Sector.BYTES);
         file.read(in, (long) slot * SLOT_BYTES);
@@ -98,12 +99,12 @@ final class SegmentList {
         return content;
     }
 
-    /// Grows with each change.
+    /// Returns the version, which increases with each write.
     long version() {
         return version;
     }
 
-    /// Replaces the list. It is durable when this method returns; after a failure nobody knows which one is.
+    /// Replaces the list durably. After a failure it is unknown whether the old or the new list is on disk.
     void write(Content next) throws IOException {
         version++;
         content = next;

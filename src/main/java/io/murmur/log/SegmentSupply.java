@@ -10,14 +10,17 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Makes segments ahead of need, out of files that are no longer needed where there are some.
+/// Prepares empty segments before the [Log] needs them. Reuses the files of released segments where possible.
 ///
-/// The log takes segments and returns them on its own thread, which waits for nothing here. The work is done on the
-/// thread that the settings name. A segment can be taken only once the list on the disk names it, and a file is
-/// written over only once the list has dropped it.
+/// The log takes and releases segments on its own thread, which never blocks here. The file work runs on
+/// [LogSettings#background].
+///
+/// A segment can be taken only after it is on the durable [SegmentList]. A file is overwritten only after it has been
+/// removed from that list.
 final class SegmentSupply {
 
-    /// Linux caches a file in pieces as large as its writes, and small writes into large pieces take longer.
+    /// The size of the writes that fill a new file. Linux caches a file in pieces as large as its writes, and small
+    /// writes into large pieces are slower.
     private static final int ZEROS_BYTES = 32 << 10;
 
     private final LogDisk disk;
@@ -26,15 +29,15 @@ final class SegmentSupply {
     private final Consumer<IOException> failed;
     private final Queue<Segment> ready = new ConcurrentLinkedQueue<>();
     private final Queue<Segment> released = new ConcurrentLinkedQueue<>();
-    /// The oldest segment that is still needed; null if none was released since the start.
+    /// The oldest segment that is still needed, or null if no segment was released since the log was opened.
     private volatile @Nullable Segment oldest;
-    /// Why the last attempt to make a segment failed.
+    /// The reason why the last attempt to create a segment failed, or null if it succeeded.
     private volatile @Nullable IOException shortage;
-    /// Guarded by this object, as is everything that [#work] does.
+    /// The released segments that wait for reuse. Guarded by this object's lock, which [#work] holds.
     private final Deque<Segment> free = new ArrayDeque<>();
     private boolean closed;
 
-    /// @param failed told when the list could not be written: what it says on the disk is unknown then
+    /// @param failed called if the list could not be written. Its state on disk is then unknown
     SegmentSupply(LogDisk disk, LogSettings settings, SegmentList list, Consumer<IOException> failed) {
         this.disk = disk;
         this.settings = settings;
@@ -42,7 +45,7 @@ final class SegmentSupply {
         this.failed = failed;
     }
 
-    /// Adds an empty segment that the list names.
+    /// Adds an empty segment that is already on the list.
     void add(Segment segment) {
         ready.add(segment);
     }
@@ -56,20 +59,21 @@ final class SegmentSupply {
         return shortage;
     }
 
-    /// The next segment, or null if there was no room for one.
+    /// Returns the next empty segment, or null if none is ready.
     @Nullable
     Segment take() {
         return ready.poll();
     }
 
-    /// Returns the oldest segment, which is no longer needed. From `next` on they still are.
+    /// Takes back the oldest segment, which is not needed any more. `next` is the first segment that is still
+    /// needed.
     void release(Segment segment, Segment next) {
-        // First, so that the list drops the segment before it is used again.
+        // Set this first, so that the segment is removed from the list before it is reused.
         oldest = next;
         released.add(segment);
     }
 
-    /// Has the missing segments made.
+    /// Schedules the creation of missing segments in the background.
     void order() {
         settings.background().execute(this::work);
     }
@@ -99,7 +103,7 @@ final class SegmentSupply {
         }
     }
 
-    /// Takes segments that were released off the list.
+    /// Removes released segments from the list.
     private void dropReleased() throws IOException {
         Segment first = oldest;
         SegmentList.Content now = list.content();
@@ -123,7 +127,7 @@ final class SegmentSupply {
         disk.delete(Segment.nameOf(segment.number()));
     }
 
-    /// Makes a segment and adds it to the list. Returns whether the disk had room.
+    /// Creates a segment and adds it to the list. Returns false if the disk has too little space.
     private boolean makeNext() throws IOException {
         long number = list.content().last() + 1;
         String name = Segment.nameOf(number);
@@ -147,7 +151,7 @@ final class SegmentSupply {
             segment.writeHead(list.content().log());
             segment.file().sync();
         } catch (IOException cause) {
-            // A full disk, as a rule. Nothing needs the file yet, and it is not synced again.
+            // The usual cause is a full disk. The file is not in use yet, so delete it instead of retrying the sync.
             shortage = cause;
             delete(segment);
             return false;
@@ -160,7 +164,8 @@ final class SegmentSupply {
         return true;
     }
 
-    /// Zeros and not a hole: a sync of the log would have to write where each new block is.
+    /// Fills the file with zeros. In a sparse file, each sync of the log would also have to write the locations of
+    /// new blocks.
     private void writeZeros(LogDisk.File file) throws IOException {
         ByteBuffer zeros = ByteBuffer.allocateDirect((int) Math.min(ZEROS_BYTES, settings.segmentBytes()));
         for (long at = 0; at < settings.segmentBytes(); at += zeros.capacity()) {
@@ -169,7 +174,7 @@ final class SegmentSupply {
         }
     }
 
-    /// Ends the work, and closes the files that are not in use.
+    /// Stops creating segments, and closes the files that the log is not using.
     synchronized void close() throws IOException {
         closed = true;
         for (Segment segment : ready) {

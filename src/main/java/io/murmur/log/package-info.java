@@ -1,12 +1,16 @@
-/// The log of a node: what happened in each batch of the shard, as one record of opaque bytes with one sync.
+/// The write-ahead log of a node. Each batch of the shard becomes one record of opaque bytes, with one sync.
 ///
-/// [Log] is the entry. It writes records into [Segment]s, files of fixed size that [SegmentSupply] makes ahead of
-/// need and uses again. [Recovery] reads them at the start, and tells an end that was never synced from damage. Only
-/// [Sector] and [SegmentList] know the format (`src/docs/formats.md`, "Log").
+/// [Log] is the entry point. It writes records into [Segment]s, which are files of fixed size that [SegmentSupply]
+/// prepares in advance and reuses. [Recovery] reads them at startup, and distinguishes an unsynced end from damage.
+/// The file format is in [Sector], [Segment] and [SegmentList] (`src/docs/formats.md`, "Log").
 ///
-/// Invariants: nobody is told that a record is on the disk before all files that it and earlier records are in were
-/// synced; after a failed write or sync nothing is written any more; damage is never taken for the end. What is not
-/// here: what the bytes mean, and a lock that keeps other processes away (the data directory has one).
+/// Invariants:
+///
+/// - A record is reported as durable only after all files that hold it or earlier records have been synced.
+/// - After a failed write or sync, nothing more is written.
+/// - Damage is never mistaken for the end of the log.
+///
+/// This package does not interpret records. It also does not lock its files, because the data directory has a lock.
 @NullMarked
 package io.murmur.log;
 
