@@ -22,13 +22,14 @@ import java.util.Arrays;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
 
-/// Signs certificates for a laptop and for tests (RFC 5280), with keys on the curve P-256.
+/// A minimal certificate authority for development and tests. It issues X.509 certificates (RFC 5280) with keys on
+/// the curve P-256.
 ///
-/// It keeps no list of what it signed, and revokes nothing.
+/// It keeps no list of issued certificates and cannot revoke them.
 public final class CertificateAuthority {
 
     private static final Duration LASTS = Duration.ofDays(3650);
-    /// How long before now certificates are valid, for machines with a clock that is behind.
+    /// The time by which certificates are backdated, so that machines with a slow clock accept them.
     private static final Duration EARLIER = Duration.ofHours(1);
     private static final int ID_BYTES = 20;
     private static final int SERIAL_BYTES = 16;
@@ -50,20 +51,20 @@ public final class CertificateAuthority {
 
     private final OwnKey own;
 
-    /// Goes on as an authority that was created before.
+    /// Uses the key and the certificate of an existing authority.
     public CertificateAuthority(OwnKey own) {
         this.own = own;
     }
 
-    /// Creates an authority, which signs its own certificate.
+    /// Creates a new authority with a self-signed certificate.
     public static CertificateAuthority create(String name) {
         KeyPair keys = newKeys();
         return new CertificateAuthority(
                 ownKey(subject(name), keys.getPublic(), id(keys.getPublic()), keys.getPrivate()));
     }
 
-    /// The same authority with a certificate that lasts from now on. Name and key stay. So all that it has signed is
-    /// good for whoever has the old certificate, and for whoever has the new one.
+    /// Returns this authority with a new certificate that is valid from now on. The name and the key are unchanged,
+    /// so every issued certificate verifies against both the old and the new authority certificate.
     public CertificateAuthority renewed() {
         X509Certificate before = own.certificate();
         return new CertificateAuthority(
@@ -76,11 +77,11 @@ public final class CertificateAuthority {
         return new OwnKey(key, List.of(signed(content, key)));
     }
 
-    /// Creates a key and a certificate for it.
+    /// Creates a key and issues a certificate for it.
     ///
-    /// @param name whose they are
-    /// @param hosts DNS names and IP addresses of a server; empty for a client
-    /// @param lasts how long the certificate is valid from now on; negative for one that has expired
+    /// @param name the common name of the subject
+    /// @param hosts the DNS names and IP addresses of a server; empty for a client
+    /// @param lasts how long the certificate is valid from now on. A negative value gives an expired certificate
     public OwnKey issue(String name, List<String> hosts, Duration lasts) {
         KeyPair keys = newKeys();
         byte[] names =
@@ -90,7 +91,7 @@ public final class CertificateAuthority {
         return new OwnKey(keys.getPrivate(), List.of(certificate));
     }
 
-    /// Whether this authority has signed a certificate.
+    /// Returns whether this authority has signed the certificate.
     public boolean hasSigned(X509Certificate certificate) {
         try {
             certificate.verify(own.certificate().getPublicKey());
@@ -100,9 +101,10 @@ public final class CertificateAuthority {
         }
     }
 
-    /// Signs the same name, hosts and key as those of an earlier certificate. So the key stays where it is.
+    /// Issues a certificate with the same name, hosts and public key as `earlier`. The private key does not have to
+    /// be replaced.
     ///
-    /// @param lasts how long the new one is valid from now on
+    /// @param lasts how long the new certificate is valid from now on
     public X509Certificate renew(X509Certificate earlier, Duration lasts) {
         byte[] names = earlier.getExtensionValue("2.5.29.17");
         return signed(
@@ -118,14 +120,14 @@ public final class CertificateAuthority {
                 Der.sequence(USED_FOR_CONNECTIONS, extension(AUTHORITY_KEY_ID, authorityId), alternativeNames);
         X509Certificate authority = own.certificate();
         byte[] issuer = authority.getSubjectX500Principal().getEncoded();
-        // Nobody accepts a certificate for longer than that of its authority.
+        // A certificate is not accepted after its authority has expired, so limit the validity to that time.
         Instant end = Instant.now().plus(lasts);
         Instant last = authority.getNotAfter().toInstant();
         byte[] validity = validity(end.isBefore(last) ? end : last);
         return signed(content(issuer, validity, subject, key, extensions), own.key());
     }
 
-    /// The key and the certificate of the authority.
+    /// Returns the key and the certificate of the authority.
     public OwnKey own() {
         return own;
     }
@@ -164,7 +166,8 @@ public final class CertificateAuthority {
         }
     }
 
-    /// The name that the certificate of an authority gives its key. Other programs compute it in other ways.
+    /// Returns the key identifier in an authority's certificate. The stored value is preferred, because other
+    /// programs compute it differently.
     private static byte[] idIn(X509Certificate authority) {
         byte[] extension = authority.getExtensionValue("2.5.29.14");
         try {
@@ -178,7 +181,7 @@ public final class CertificateAuthority {
         }
     }
 
-    /// The name of a key, by which a certificate names the key that signed it.
+    /// Computes a key identifier, by which a certificate refers to the key that signed it.
     private static byte[] id(PublicKey key) {
         try {
             return Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(key.getEncoded()), ID_BYTES);
@@ -190,7 +193,7 @@ public final class CertificateAuthority {
     private static byte[] content(byte[] issuer, byte[] validity, byte[] subject, PublicKey key, byte[] extensions) {
         byte[] serial = new byte[SERIAL_BYTES];
         new SecureRandom().nextBytes(serial);
-        // Positive, and of full length.
+        // Make the serial number positive, with no leading zero byte.
         serial[0] = (byte) ((serial[0] & 0x3F) | 0x40);
         return Der.sequence(
                 VERSION_3,

@@ -3,14 +3,14 @@ package io.murmur.tls;
 import java.util.List;
 import java.util.Set;
 
-/// How the certificates of a node are at one moment.
+/// The status of a node's certificates at one moment.
 ///
-/// @param secondsLeft until the own certificate, an intermediate one or its authority expires; negative afterwards; not
-///     a number without one
-/// @param isRefused whether the files have changed and are not in use
-/// @param reasons what is wrong with the files, whether they are in use or not
-/// @param errors a sentence for each of these
-/// @param warnings a sentence for each certificate that will expire soon
+/// @param secondsLeft the time until the node's certificate, an intermediate certificate or its authority expires.
+///     Negative after expiry, and NaN if the node has no certificate
+/// @param isRefused whether the files have changed and their new contents were rejected
+/// @param reasons the problems of the certificates in use and of rejected files
+/// @param errors the messages that describe these problems
+/// @param warnings a message for each certificate that will expire soon
 public record CertificateState(
         double secondsLeft, boolean isRefused, Set<Flaw.Reason> reasons, List<String> errors, List<String> warnings) {
 

@@ -18,10 +18,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The certificate and key of this process and the authorities it trusts, as the files have them now. Thread-safe.
+/// Holds the certificate and key of this process and the authorities that it trusts, and reloads them when their
+/// files change. Thread-safe.
 ///
-/// [#refresh] looks at the files again. New certificates are used for new connections, unless they are worse than the
-/// current ones: then these stay in use. Expired ones are replaced by any that are valid.
+/// [#refresh] rereads the files. New certificates apply to new connections, unless they have a [Flaw] that the
+/// current ones do not have. In that case the current certificates stay in use. An expired certificate is replaced by
+/// any certificate that is within its validity period.
 public final class Certificates {
 
     private static final Logger LOG = LoggerFactory.getLogger(Certificates.class);
@@ -29,7 +31,7 @@ public final class Certificates {
     private final TlsFiles files;
     private final OwnCertificate.Check check;
     private volatile LoadedFiles loaded;
-    /// Why the files of now are not in use; empty if they are.
+    /// The reasons why the current contents of the files were rejected. Empty if they are in use.
     private volatile List<Flaw> refused = List.of();
 
     private Certificates(TlsFiles files, OwnCertificate.Check check) throws IOException {
@@ -38,9 +40,9 @@ public final class Certificates {
         this.loaded = LoadedFiles.of(LoadedFiles.Texts.read(files));
     }
 
-    /// Reads the files of a process that connects to servers.
+    /// Reads the files of a client process.
     ///
-    /// @throws IOException with a sentence for the operator if they cannot be used
+    /// @throws IOException if the files cannot be used, with a message for the operator
     public static Certificates read(TlsFiles files) throws IOException {
         Certificates certificates = new Certificates(files, OwnCertificate.Check.NONE);
         List<Flaw> flaws = certificates.flaws(Instant.now());
@@ -50,34 +52,36 @@ public final class Certificates {
         return certificates;
     }
 
-    /// Reads the files of a node. A certificate that others refuse is loaded, too: see [#flaws].
+    /// Reads the files of a node. Also loads a certificate that peers would reject; see [#flaws].
     ///
-    /// @throws IOException with a sentence for the operator if the files cannot be used at all
+    /// @throws IOException if the files cannot be used at all, with a message for the operator
     public static Certificates ofNode(TlsFiles files, OwnCertificate.Check check) throws IOException {
         return new Certificates(files, check);
     }
 
-    /// Reads what a client of a node needs that runs on its machine; null if the node does not encrypt.
+    /// Reads the files that a client on the node's machine needs. Returns null if the node does not use TLS for
+    /// clients.
     ///
-    /// @throws IOException with a sentence for the operator if the files cannot be used
+    /// @throws IOException if the files cannot be used, with a message for the operator
     public static @Nullable Certificates forClientOf(TlsSettings node) throws IOException {
         if (node.clients() == TlsMode.OFF) {
             return null;
         }
         TlsFiles files = node.files();
-        // Without need the private key is left alone: whoever runs a command may not be allowed to read it.
+        // Read the private key only if it is needed, because the user who runs the command may lack permission.
         return read(
                 node.clientCertificates() == TlsMode.REQUIRED ? files : new TlsFiles(null, null, files.authorities()));
     }
 
-    /// The context for new connections, to servers as well as from clients. It must not be kept: the files may change.
+    /// Returns the context for new incoming and outgoing connections. Callers must not cache it, because the files
+    /// may change.
     public SSLContext context() {
         return loaded.context();
     }
 
-    /// Another context for new connections, which checks more than the signature of a certificate.
+    /// Creates a separate context with additional checks of the peer's certificate.
     ///
-    /// @param checks adds checks to those of the authorities
+    /// @param checks wraps the trust manager of the authorities to add these checks
     public SSLContext context(UnaryOperator<X509ExtendedTrustManager> checks) {
         LoadedFiles now = loaded;
         try {
@@ -87,10 +91,10 @@ public final class Certificates {
         }
     }
 
-    /// An engine for a connection that a client has opened.
+    /// Creates an engine for an incoming client connection.
     ///
-    /// @param clientCertificates whether the client shows a certificate; one that is shown must be signed by the
-    ///     authorities
+    /// @param clientCertificates whether the client must, may or need not present a certificate. A presented
+    ///     certificate must be signed by a trusted authority
     public SSLEngine serverEngine(TlsMode clientCertificates) {
         SSLEngine engine = context().createSSLEngine();
         engine.setUseClientMode(false);
@@ -102,7 +106,7 @@ public final class Certificates {
         return engine;
     }
 
-    /// What is wrong with the certificate in use.
+    /// Returns the problems of the certificate in use.
     public List<Flaw> flaws(Instant now) {
         return flawsOf(loaded, now);
     }
@@ -111,7 +115,7 @@ public final class Certificates {
         return some.own() == null ? List.of() : new OwnCertificate(files, some.own(), some.trust()).flaws(check, now);
     }
 
-    /// Looks whether the files have changed, and uses the new ones unless they are worse.
+    /// Rereads the files. Uses changed files unless they introduce a new problem.
     public void refresh(Instant now) {
         try {
             LoadedFiles.Texts texts = LoadedFiles.Texts.read(files);
@@ -129,7 +133,7 @@ public final class Certificates {
         }
     }
 
-    /// What is wrong with changed files and was not with those in use.
+    /// Returns the problems that the changed files have and the files in use do not have.
     private List<Flaw> worseIn(LoadedFiles changed, Instant now) {
         List<Flaw> before = flaws(now);
         List<Flaw> after = flawsOf(changed, now);
@@ -146,8 +150,8 @@ public final class Certificates {
         return after.stream().filter(flaw -> !known.contains(flaw.reason())).toList();
     }
 
-    /// Whether a certificate comes without an intermediate one that its predecessor had. This also shows where the
-    /// authority of clients is not known here.
+    /// Returns whether the new chain lacks an intermediate certificate that the old chain had. This check also
+    /// works if the authority that clients trust is unknown to this node.
     private static boolean isShorter(@Nullable OwnKey changed, @Nullable OwnKey before) {
         if (changed == null || before == null) {
             return false;
@@ -167,9 +171,9 @@ public final class Certificates {
                 own == null ? "no time: there is none" : expiryOf(own.chain().stream()));
     }
 
-    /// How the certificates are.
+    /// Returns the status of the certificates.
     ///
-    /// @param early how long before a certificate expires there is a warning
+    /// @param early how long before expiry a certificate causes a warning
     public CertificateState state(Instant now, Duration early) {
         List<Flaw> all = new ArrayList<>(refused);
         flaws(now).stream().filter(flaw -> flaw.effect() == Flaw.Effect.REFUSED).forEach(all::add);
@@ -217,7 +221,7 @@ public final class Certificates {
         }
         Instant end = expiryOf(own.chain().stream());
         var issuer = own.chain().getLast().getIssuerX500Principal();
-        // Of an authority that was renewed under its name, the newest certificate counts.
+        // If an authority was renewed under the same name, its latest expiry counts.
         Instant last = some.authorities().stream()
                 .filter(authority -> authority.getSubjectX500Principal().equals(issuer))
                 .map(authority -> authority.getNotAfter().toInstant())

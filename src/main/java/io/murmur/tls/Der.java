@@ -7,7 +7,8 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.HexFormat;
 
-/// Writes DER, the encoding of certificates (X.690): each element is a tag, the length of its content, the content.
+/// Writes DER (X.690), the encoding of certificates. Each element consists of a tag, the length of its content, and
+/// the content.
 final class Der {
 
     private static final int SEQUENCE = 0x30;
@@ -23,7 +24,7 @@ final class Der {
 
     private Der() {}
 
-    /// An element that consists of others, or of bytes.
+    /// Encodes an element whose content is the concatenation of `parts`.
     static byte[] of(int tag, byte[]... parts) {
         byte[] content = join(parts);
         if (content.length > LENGTH_MAX) {
@@ -46,17 +47,17 @@ final class Der {
         return of(SEQUENCE, parts);
     }
 
-    /// Whole bytes as a string of bits.
+    /// Encodes whole bytes as a `BIT STRING`.
     static byte[] bits(byte[] bytes) {
         return of(BITS, new byte[1], bytes);
     }
 
-    /// A time before 2050.
+    /// Encodes a `UTCTime`. The time must be before 2050.
     static byte[] time(Instant time) {
         return of(TIME, TIME_FORM.format(time).getBytes(StandardCharsets.US_ASCII));
     }
 
-    /// Elements that are always the same.
+    /// Returns a fixed, already encoded element that is given in hexadecimal.
     static byte[] constant(String hex) {
         return HexFormat.of().parseHex(hex);
     }

@@ -7,7 +7,8 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 
-/// An element of DER that was read: a tag, the length of its content, the content. [Der] writes them.
+/// A parsed DER element, which consists of a tag, the length of its content, and the content. [Der] writes such
+/// elements.
 final class DerElement {
 
     static final int INTEGER = 0x02;
@@ -26,9 +27,9 @@ final class DerElement {
         this.start = start;
     }
 
-    /// The elements that follow each other in `bytes`.
+    /// Parses the consecutive elements in `bytes`.
     ///
-    /// @throws IOException if this is no DER
+    /// @throws IOException if the bytes are not valid DER
     static List<DerElement> read(byte[] bytes) throws IOException {
         List<DerElement> elements = new ArrayList<>();
         int at = 0;
@@ -56,7 +57,7 @@ final class DerElement {
         return whole[0] & BYTE;
     }
 
-    /// Tag, length and content.
+    /// Returns the complete encoding: tag, length and content.
     byte[] whole() {
         return whole.clone();
     }
@@ -65,12 +66,12 @@ final class DerElement {
         return Arrays.copyOfRange(whole, start, whole.length);
     }
 
-    /// The elements that this one consists of.
+    /// Parses the content as a list of nested elements.
     List<DerElement> parts() throws IOException {
         return read(content());
     }
 
-    /// The value of an integer.
+    /// Parses the content as an integer.
     int number() throws IOException {
         try {
             return new BigInteger(content()).intValueExact();
@@ -79,7 +80,7 @@ final class DerElement {
         }
     }
 
-    /// The content in hexadecimal digits, by which object identifiers are compared.
+    /// Returns the content in hexadecimal. Object identifiers are compared in this form.
     String hex() {
         return HexFormat.of().formatHex(content());
     }

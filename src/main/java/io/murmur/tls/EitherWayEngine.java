@@ -11,18 +11,24 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/// An engine for connections that may be encrypted or not, for libraries that want an `SSLEngine` for each connection.
+/// An `SSLEngine` that supports both encrypted and plain connections, for libraries that require an engine for every
+/// connection.
 ///
-/// At a server the first bytes decide: a TLS record is passed to the engine inside, and everything else goes through
-/// unchanged, as if a handshake without bytes had come first. A client decides before it connects. Not thread-safe
-/// while it is undecided, as a connection is read by one thread.
+/// On a server, the first bytes decide. If they begin a TLS handshake, the wrapped engine handles the connection.
+/// Otherwise all bytes pass through unchanged, after this engine has reported an empty handshake. A client decides
+/// before it connects.
+///
+/// Not thread-safe while undecided. This is sufficient, because only one thread reads a connection.
 public final class EitherWayEngine extends SSLEngine {
 
     private static final int HANDSHAKE_RECORD = 0x16;
     private static final int MAJOR_VERSION = 0x03;
 
-    /// The states of a connection. Undecided -> Encrypted or Greeting, by the first bytes. Greeting -> Open when the
-    /// handshake without bytes is reported. Open -> Closing -> Closed when this end closes it.
+    /// The states of a connection:
+    ///
+    /// - Undecided -> Encrypted or Greeting: the first bytes have arrived.
+    /// - Greeting -> Open: the empty handshake of a plain connection has been reported.
+    /// - Open -> Closing -> Closed: this side closes the connection.
     private enum State {
         UNDECIDED,
         ENCRYPTED,
@@ -45,24 +51,25 @@ public final class EitherWayEngine extends SSLEngine {
         this.failed = failed;
     }
 
-    /// An engine for a connection that a client has opened.
+    /// Returns an engine for an incoming connection that may be encrypted or plain.
     ///
     /// @param tls a new engine in server mode
     public static EitherWayEngine server(SSLEngine tls) {
         return new EitherWayEngine(tls, State.UNDECIDED, _ -> {});
     }
 
-    /// An engine that lets everything through.
+    /// Returns an engine that passes all bytes through unchanged.
     ///
     /// @param tls a new engine, of which only the settings are used
     public static EitherWayEngine plain(SSLEngine tls) {
         return new EitherWayEngine(tls, State.GREETING, _ -> {});
     }
 
-    /// An engine that refuses what is not encrypted, and tells why a connection has failed: not all libraries do.
+    /// Returns an engine that requires TLS and reports why a connection failed. Some libraries do not report this
+    /// themselves.
     ///
     /// @param tls a new engine
-    /// @param failed called once at most, on the thread of the connection
+    /// @param failed called at most once, on the connection's thread
     public static EitherWayEngine encrypted(SSLEngine tls, Consumer<SSLException> failed) {
         return new EitherWayEngine(tls, State.ENCRYPTED, failed);
     }
@@ -81,7 +88,7 @@ public final class EitherWayEngine extends SSLEngine {
         };
     }
 
-    /// A call of the engine inside.
+    /// A call of the wrapped engine.
     private interface Step {
         SSLEngineResult take() throws SSLException;
     }
@@ -188,8 +195,7 @@ public final class EitherWayEngine extends SSLEngine {
         }
     }
 
-    /// The end of a plain connection has no message of its own. So nothing more is expected from the other end either
-    /// once this one has said all.
+    /// A plain connection has no close message. So its inbound side also counts as done once this side has closed.
     @Override
     public boolean isInboundDone() {
         return state == State.ENCRYPTED ? tls.isInboundDone() : inboundClosed || state == State.CLOSED;
@@ -209,7 +215,7 @@ public final class EitherWayEngine extends SSLEngine {
         return state == State.ENCRYPTED ? tls.isOutboundDone() : state == State.CLOSED;
     }
 
-    /// Whether this connection is known to be encrypted.
+    /// Returns whether this connection is known to be encrypted.
     public boolean isEncrypted() {
         return state == State.ENCRYPTED;
     }

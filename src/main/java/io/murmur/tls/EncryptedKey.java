@@ -22,7 +22,7 @@ final class EncryptedKey {
 
     private static final String PBES2 = "2a864886f70d01050d";
     private static final String PBKDF2 = "2a864886f70d01050c";
-    /// Of PBKDF2, if nothing else is said.
+    /// The default hash function of PBKDF2.
     private static final String HMAC_SHA1 = "2a864886f70d0207";
     private static final Map<String, String> HASHES = Map.of(
             HMAC_SHA1,
@@ -41,10 +41,10 @@ final class EncryptedKey {
             "608648016503040116", CipherKind.AES_192,
             "60864801650304012a", CipherKind.AES_256);
 
-    /// How long an initialisation vector is that also serves as salt, in traditional files.
+    /// The number of bytes of the initialization vector that traditional PEM files also use as the salt.
     private static final int SALT_BYTES = 8;
 
-    /// The ciphers in use for keys, all in CBC mode.
+    /// The supported ciphers, all in CBC mode.
     private enum CipherKind {
         TRIPLE_DES("DESede", 24),
         AES_128("AES", 16),
@@ -70,7 +70,7 @@ final class EncryptedKey {
 
     /// Decrypts an `EncryptedPrivateKeyInfo` (RFC 5958).
     ///
-    /// @throws GeneralSecurityException if the password is wrong, or the way of encryption is not known
+    /// @throws GeneralSecurityException if the password is wrong or the encryption scheme is unknown
     static byte[] decrypt(byte[] encrypted, String password) throws GeneralSecurityException, IOException {
         List<DerElement> parts = DerElement.read(encrypted).getFirst().parts();
         List<DerElement> algorithm = parts.getFirst().parts();
@@ -79,7 +79,8 @@ final class EncryptedKey {
                 : decryptOld(encrypted, password);
     }
 
-    /// PBES2 of RFC 8018. The Java runtime reads it with AES only, and OpenSSL writes it with Triple DES, too.
+    /// Decrypts PBES2 (RFC 8018). It is implemented here because the Java runtime supports it only with AES, and
+    /// OpenSSL also writes it with Triple DES.
     private static byte[] decrypt(List<DerElement> scheme, byte[] encrypted, String password)
             throws GeneralSecurityException, IOException {
         List<DerElement> derivation = scheme.getFirst().parts();
@@ -104,7 +105,7 @@ final class EncryptedKey {
         return cipher.decrypt(key.getEncoded(), encryption.getLast().content(), encrypted);
     }
 
-    /// What was in use before PBES2. Its parameters name the way.
+    /// Decrypts the schemes that preceded PBES2, using the Java runtime.
     private static byte[] decryptOld(byte[] encrypted, String password) throws GeneralSecurityException, IOException {
         EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(encrypted);
         SecretKey key =
@@ -114,10 +115,10 @@ final class EncryptedKey {
         return info.getKeySpec(cipher).getEncoded();
     }
 
-    /// Decrypts the content of a traditional PEM block of OpenSSL (RFC 1421).
+    /// Decrypts the content of a traditional OpenSSL PEM block (RFC 1421).
     ///
-    /// @param how its header `DEK-Info`: the cipher and the initialisation vector
-    /// @throws GeneralSecurityException as above
+    /// @param how the block's `DEK-Info` header, which has the cipher and the initialization vector
+    /// @throws GeneralSecurityException if the password is wrong or the cipher is unknown
     static byte[] decryptTraditional(String how, byte[] encrypted, String password) throws GeneralSecurityException {
         String[] parts = how.strip().split(",", 2);
         CipherKind cipher = switch (parts[0].strip().toUpperCase(Locale.ROOT)) {
@@ -135,7 +136,8 @@ final class EncryptedKey {
         }
     }
 
-    /// Each MD5 covers the one before, password and salt (`EVP_BytesToKey` of OpenSSL).
+    /// Derives the key like OpenSSL's `EVP_BytesToKey`: each MD5 digest covers the previous digest, the password
+    /// and the salt.
     private static byte[] traditionalKey(String password, byte[] vector, int length) throws GeneralSecurityException {
         MessageDigest hash = MessageDigest.getInstance("MD5");
         byte[] key = new byte[0];
@@ -152,7 +154,7 @@ final class EncryptedKey {
         return Arrays.copyOf(key, length);
     }
 
-    /// A way of encryption that this class does not know.
+    /// The key uses an encryption scheme that this class does not support.
     static final class UnknownEncryption extends GeneralSecurityException {
 
         private static final long serialVersionUID = 1;

@@ -1,32 +1,32 @@
 package io.murmur.tls;
 
-/// Why the certificate of a node does not do.
+/// A problem with the certificate of a node.
 ///
-/// @param sentence for the operator: what is wrong, and what to do
+/// @param sentence a message for the operator that says what is wrong and what to do
 public record Flaw(Reason reason, Effect effect, String sentence) {
 
-    /// What is wrong.
+    /// The kind of problem.
     public enum Reason {
-        /// A file is missing, damaged, or has the key of another certificate.
+        /// A file is missing or damaged, or the key belongs to another certificate.
         FILES,
         EXPIRED,
         EARLY,
-        /// It does not name the node's host.
+        /// The certificate does not name the node's host.
         HOST,
-        /// It does not lead to the authorities.
+        /// The certificate does not chain to a trusted authority.
         AUTHORITY,
-        /// It is not meant for connections of this kind.
+        /// The key usage of the certificate does not allow this kind of connection.
         PURPOSE
     }
 
-    /// What follows if the certificate is used all the same.
+    /// The consequence of using the certificate despite the problem.
     public enum Effect {
         /// Connections fail.
         REFUSED,
-        /// Some connections may fail, or will when TLS is required.
+        /// Some connections may fail, or connections will fail once TLS is required.
         DOUBTFUL,
-        /// Nothing that a node can know: its clients may trust others than the node does. It only counts against a
-        /// certificate that replaces a better one.
+        /// The node cannot know the consequence, because its clients may trust other authorities than it does.
+        /// The problem only prevents the certificate from replacing a better one.
         UNKNOWN
     }
 }

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/// Says why a handshake failed.
+/// Describes why a TLS handshake with a client failed.
 public final class HandshakeFailure {
 
     private static final Pattern CLASS_NAMES = Pattern.compile("(?:[a-z0-9]+\\.)+[A-Za-z]+Exception: ");
@@ -15,15 +15,15 @@ public final class HandshakeFailure {
 
     private HandshakeFailure() {}
 
-    /// A sentence for the operator; null if the other end has just left, as some health checks do.
+    /// Returns a message for the operator. Returns null if the peer simply disconnected, as some health checks do.
     public static @Nullable String sentence(Throwable failure) {
         return switch (failure) {
-            // Its message has what was sent, perhaps a password.
+            // Do not use the exception's message. It contains the received bytes, which may include a password.
             case NotSslRecordException _ -> NO_TLS;
             case SSLException reason
             when String.valueOf(reason.getMessage()).endsWith("plaintext connection?") -> NO_TLS;
             case SslHandshakeTimeoutException _ -> "it did not finish the TLS handshake in time";
-            // What OpenSSL sends after it has refused a certificate is not readable for Java.
+            // Java cannot parse the alert that OpenSSL sends after rejecting a certificate.
             case SSLException reason
             when "Unexpected exception".equals(reason.getMessage()) ->
                 "it broke off the TLS handshake; does it trust the authority that signed the certificate of this node?";

@@ -5,17 +5,18 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// The password of an encrypted private key, or the file that holds it alone. It is never printed.
+/// The password of an encrypted private key, given either as text or as a file that contains only the password. The
+/// password is never printed.
 public record KeyPassword(@Nullable String text, @Nullable Path file) {
 
-    /// For keys that are not encrypted.
+    /// No password, for keys that are not encrypted.
     public static final KeyPassword NONE = new KeyPassword(null, null);
 
     private static final String BYTE_ORDER_MARK = "\u00EF\u00BB\u00BF";
 
-    /// The password as it is now; null if there is none.
+    /// Returns the password, or null if there is none. Reads the file again on each call.
     ///
-    /// @throws IOException with a sentence for the operator if its file cannot be read
+    /// @throws IOException if the file cannot be read, with a message for the operator
     @Nullable
     String read() throws IOException {
         if (file == null) {

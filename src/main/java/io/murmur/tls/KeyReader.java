@@ -18,20 +18,19 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
-/// Reads certificates and private keys, in the forms in which programs write them. Each mistake has a sentence that
-/// names the file.
+/// Parses certificates and private keys in the common formats. Every error message names the file.
 final class KeyReader {
 
     private static final String KEY = "PRIVATE KEY";
     private static final byte[] VERSION_0 = Der.constant("020100");
-    /// The version in a PKCS#12 file. Those of private keys are 0 and 1.
+    /// The version number at the start of a PKCS#12 file. Private keys have version 0 or 1.
     private static final int PKCS12 = 3;
 
     private static final String KEY_PASSWORD = "murmur.tls.key-password";
 
     private KeyReader() {}
 
-    /// All certificates of a file, at least one.
+    /// Returns all certificates in a file. Fails if there is none.
     static List<X509Certificate> certificates(PemFile file) throws IOException {
         List<X509Certificate> certificates = new ArrayList<>();
         try {
@@ -65,9 +64,9 @@ final class KeyReader {
         }
     }
 
-    /// Reads the key of one of `certificates`, which may be in any order.
+    /// Reads a private key, and finds its certificate and chain in `certificates`, which may be in any order.
     ///
-    /// @param password of the key, if it is encrypted
+    /// @param password the password of the key, if it is encrypted
     static OwnKey ownKey(PemFile file, @Nullable String password, List<X509Certificate> certificates)
             throws IOException {
         byte[] encoded = decrypted(file, password);
@@ -80,7 +79,8 @@ final class KeyReader {
         throw new IOException(file + " does not fit the certificate: it is the key of another one, or damaged");
     }
 
-    /// The first key of a file: PKCS#8 (RFC 5958), PKCS#1 (RFC 8017) or SEC 1 (RFC 5915).
+    /// Returns the first key in a file, decrypted. Its format is PKCS#8 (RFC 5958), PKCS#1 (RFC 8017) or SEC 1 (RFC
+    /// 5915).
     private static byte[] decrypted(PemFile file, @Nullable String password) throws IOException {
         byte[] der = file.der();
         if (der != null) {
@@ -97,7 +97,8 @@ final class KeyReader {
         return how != null || isEncrypted(file, content) ? decrypted(file, how, content, password) : content;
     }
 
-    /// Whether this is an `EncryptedPrivateKeyInfo`: it begins with the way of encryption, all others with a version.
+    /// Returns whether `der` is an `EncryptedPrivateKeyInfo`. That format begins with the encryption scheme, and
+    /// all others begin with a version number.
     private static boolean isEncrypted(PemFile file, byte[] der) throws IOException {
         DerElement first;
         boolean isStore;
@@ -125,7 +126,7 @@ final class KeyReader {
             byte[] key = how == null
                     ? EncryptedKey.decrypt(encrypted, password)
                     : EncryptedKey.decryptTraditional(how, encrypted, password);
-            // A wrong password may give bytes without a meaning.
+            // Decrypting with a wrong password may succeed and return garbage, so check that the result is DER.
             var _ = DerElement.read(key).getFirst().parts();
             return key;
         } catch (EncryptedKey.UnknownEncryption unknown) {
@@ -140,7 +141,7 @@ final class KeyReader {
         }
     }
 
-    /// The private key that belongs to a public one; null if these bytes are something else.
+    /// Parses `encoded` as the private key that matches a public key. Returns null if it is not that key.
     private static @Nullable PrivateKey keyOf(PublicKey published, byte[] encoded) {
         try {
             PrivateKey key = KeyFactory.getInstance(published.getAlgorithm())
@@ -151,7 +152,8 @@ final class KeyReader {
         }
     }
 
-    /// PKCS#8 is a key of an older format together with its algorithm and curve, and those are in the public key.
+    /// Converts a key to PKCS#8 if needed. PKCS#8 wraps a key of an older format with its algorithm and curve,
+    /// which are taken from the public key.
     private static byte[] asPkcs8(PublicKey published, byte[] encoded) throws IOException {
         List<DerElement> parts = DerElement.read(encoded).getFirst().parts();
         if (parts.size() > 1 && parts.get(1).tag() == DerElement.SEQUENCE) {

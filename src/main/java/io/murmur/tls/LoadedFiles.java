@@ -13,14 +13,14 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// What the files had in them when they were read.
+/// The parsed contents of the [TlsFiles] at the time they were read.
 ///
-/// @param texts to notice changes
-/// @param own the own certificate and its key; null without one
-/// @param authorities as their file has them; empty for those of the Java runtime
-/// @param keys gives out the own certificate and its key
-/// @param trust checks the certificates of others
-/// @param context of both
+/// @param texts the raw contents, kept to detect changes
+/// @param own the certificate and key of this process, or null if it has none
+/// @param authorities the trusted authorities; empty if those of the Java runtime are used
+/// @param keys supplies this process's certificate and key
+/// @param trust checks the certificates of peers
+/// @param context the context made from `keys` and `trust`
 record LoadedFiles(
         Texts texts,
         @Nullable OwnKey own,
@@ -29,7 +29,7 @@ record LoadedFiles(
         X509ExtendedTrustManager trust,
         SSLContext context) {
 
-    /// The texts of the files.
+    /// The raw contents of the files, and the key's password.
     record Texts(
             @Nullable PemFile certificate,
             @Nullable PemFile key,
@@ -48,17 +48,17 @@ record LoadedFiles(
             return path == null ? null : PemFile.read(path);
         }
 
-        /// Nothing of them: they are secret.
+        /// Hides the contents, because they are secret.
         @Override
         public String toString() {
             return "texts of certificates and keys";
         }
     }
 
-    /// Checks that the texts belong together, and makes a context of them. Whether others accept the certificate is
-    /// decided elsewhere.
+    /// Parses the files, checks that key and certificate match, and creates a context. Does not check whether peers
+    /// will accept the certificate.
     ///
-    /// @throws IOException with a sentence for the operator if they cannot be used
+    /// @throws IOException if the files cannot be used, with a message for the operator
     static LoadedFiles of(Texts texts) throws IOException {
         OwnKey own = texts.certificate() == null || texts.key() == null
                 ? null
@@ -98,7 +98,7 @@ record LoadedFiles(
         return (X509ExtendedTrustManager) managers.getTrustManagers()[0];
     }
 
-    /// A new context with the own certificate.
+    /// Creates a context from the given key managers and trust manager.
     static SSLContext contextOf(KeyManagerFactory keys, TrustManager trusted) throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys.getKeyManagers(), new TrustManager[] {trusted}, null);

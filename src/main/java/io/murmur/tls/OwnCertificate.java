@@ -6,22 +6,22 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/// The certificate of this process as it was loaded, with the authorities that were loaded beside it.
+/// The loaded certificate of this process, together with the authorities that were loaded with it.
 ///
-/// @param files where all of it stands
-/// @param authorities checks certificates by these authorities
+/// @param files the paths from which they were loaded
+/// @param authorities the trust manager for these authorities
 public record OwnCertificate(TlsFiles files, OwnKey key, X509ExtendedTrustManager authorities) {
 
-    /// Finds what is wrong with a certificate apart from its time.
+    /// Finds the problems of a certificate, apart from its validity period.
     public interface Check {
 
-        /// For processes that only connect to servers, which judge for themselves.
+        /// Finds no problems. Used by clients, whose certificates the server checks.
         Check NONE = _ -> List.of();
 
         List<Flaw> flawsOf(OwnCertificate certificate);
     }
 
-    /// All that is wrong with this certificate at a time.
+    /// Returns all problems that this certificate has at the time `now`.
     List<Flaw> flaws(Check check, Instant now) {
         List<Flaw> flaws = new ArrayList<>();
         for (X509Certificate each : key.chain()) {

@@ -10,7 +10,7 @@ import java.util.List;
 
 /// A private key and its certificate.
 ///
-/// @param chain the certificate, then those that lead to its authority
+/// @param chain the key's certificate, followed by the intermediate certificates up to its authority
 public record OwnKey(PrivateKey key, List<X509Certificate> chain) {
 
     private static final int LINE = 64;
@@ -19,16 +19,16 @@ public record OwnKey(PrivateKey key, List<X509Certificate> chain) {
         chain = List.copyOf(chain);
     }
 
-    /// Reads both from PEM files.
+    /// Reads a certificate and its key from PEM files.
     ///
-    /// @throws IOException with a sentence for the operator if they cannot be used
+    /// @throws IOException if the files cannot be used, with a message for the operator
     public static OwnKey read(Path certificate, Path key) throws IOException {
         return KeyReader.ownKey(PemFile.read(key), null, KeyReader.certificates(PemFile.read(certificate)));
     }
 
-    /// Reads the first certificate of a file alone.
+    /// Reads only the first certificate of a file.
     ///
-    /// @throws IOException with a sentence for the operator if there is none
+    /// @throws IOException if there is none, with a message for the operator
     public static X509Certificate readCertificate(Path file) throws IOException {
         return KeyReader.certificates(PemFile.read(file)).getFirst();
     }
@@ -37,12 +37,12 @@ public record OwnKey(PrivateKey key, List<X509Certificate> chain) {
         return chain.getFirst();
     }
 
-    /// The certificate as the text of a PEM file.
+    /// Returns the key's certificate in PEM format.
     public String certificateText() {
         return textOf(certificate());
     }
 
-    /// A certificate as the text of a PEM file.
+    /// Returns a certificate in PEM format.
     public static String textOf(X509Certificate certificate) {
         try {
             return text("CERTIFICATE", certificate.getEncoded());
@@ -51,7 +51,7 @@ public record OwnKey(PrivateKey key, List<X509Certificate> chain) {
         }
     }
 
-    /// The private key as the text of a PEM file.
+    /// Returns the private key in PEM format.
     public String keyText() {
         return text("PRIVATE KEY", key.getEncoded());
     }
@@ -62,7 +62,7 @@ public record OwnKey(PrivateKey key, List<X509Certificate> chain) {
                 + "\n-----END " + label + "-----\n";
     }
 
-    /// The name of the certificate alone: the key is secret.
+    /// Returns only the certificate's subject, because the key is secret.
     @Override
     public String toString() {
         return certificate().getSubjectX500Principal().getName();

@@ -15,24 +15,24 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// A file of certificates or keys. Either PEM: blocks of Base64 between lines with a label, whatever stands around
-/// them. Or DER, which is the bytes of one such block.
+/// A file of certificates or keys, in PEM or DER format. PEM consists of Base64 blocks between labeled lines, and
+/// text outside the blocks is ignored. DER is the binary content of one such block.
 ///
-/// Two are equal if path and content are, so that a change is noticed.
+/// Two instances are equal if their paths and contents are equal. This is how changes are detected.
 ///
-/// @param text the content, each byte as one letter
+/// @param text the content, decoded as ISO 8859-1 so that each byte is one character
 record PemFile(Path path, String text) {
 
     private static final int BYTES_MAX = 1 << 20;
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \\1-----", Pattern.DOTALL);
-    /// Headers inside of a block (RFC 1421). Base64 has no colon.
+    /// Matches a header inside a block (RFC 1421). Base64 lines never match, because they have no colon.
     private static final Pattern HEADER = Pattern.compile("(?m)^[ \\t]*([A-Za-z0-9-]+):(.*)$");
 
-    /// A block with its label, as it stands in the file.
+    /// A PEM block: its label, and the text between its `BEGIN` and `END` lines.
     record Block(PemFile file, String label, String inside) {
 
-        /// The value of a header; null if there is none.
+        /// Returns the value of a header, or null if the block lacks it.
         @Nullable
         String header(String name) {
             return HEADER.matcher(inside)
@@ -55,7 +55,7 @@ record PemFile(Path path, String text) {
 
     /// Reads a file.
     ///
-    /// @throws IOException with a sentence for the operator
+    /// @throws IOException if it cannot be read, with a message for the operator
     static PemFile read(Path path) throws IOException {
         if (Files.isDirectory(path)) {
             throw new IOException(path + " is a folder; name a file in it");
@@ -76,9 +76,9 @@ record PemFile(Path path, String text) {
         }
     }
 
-    /// All blocks whose label ends like this, in their order.
+    /// Returns the blocks whose label ends with `label`, in file order.
     List<Block> blocks(String label) {
-        // PEM is ASCII. Some editors save it as UTF-16, which has a zero beside each letter.
+        // PEM is ASCII, but some editors save it as UTF-16, which adds a zero byte to each character.
         Matcher matcher = BLOCK.matcher(text.replace("\0", ""));
         return matcher.results()
                 .filter(block -> block.group(1).endsWith(label))
@@ -90,7 +90,7 @@ record PemFile(Path path, String text) {
         return new Block(this, found.group(1), found.group(2));
     }
 
-    /// The content if it is DER, one element as long as the file; null if not.
+    /// Returns the content if the whole file is one DER sequence, and null otherwise.
     byte @Nullable [] der() {
         byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
         try {
@@ -101,7 +101,7 @@ record PemFile(Path path, String text) {
         }
     }
 
-    /// The path alone: the text may be a private key.
+    /// Returns only the path, because the text may be a private key.
     @Override
     public String toString() {
         return path.toString();

@@ -3,10 +3,10 @@ package io.murmur.tls;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
-/// How a server speaks TLS with its clients.
+/// The TLS configuration of a server for its client connections.
 ///
-/// @param mode whether it also takes plain connections; never off
-/// @param clientCertificates whether clients show a certificate
+/// @param mode whether TLS is optional or required; never off
+/// @param clientCertificates whether clients must, may or need not present a certificate
 public record ServerTls(TlsMode mode, TlsMode clientCertificates, Certificates certificates) {
 
     public ServerTls {
@@ -15,21 +15,21 @@ public record ServerTls(TlsMode mode, TlsMode clientCertificates, Certificates c
         }
     }
 
-    /// What the settings say for clients; null if their connections are not encrypted.
+    /// Returns the configuration for client connections, or null if they are not encrypted.
     ///
-    /// @param certificates null if nothing is encrypted
+    /// @param certificates the node's certificates, or null if it does not use TLS
     public static @Nullable ServerTls forClients(TlsSettings settings, @Nullable Certificates certificates) {
         return certificates == null || settings.clients() == TlsMode.OFF
                 ? null
                 : new ServerTls(settings.clients(), settings.clientCertificates(), certificates);
     }
 
-    /// An engine for a new connection that is encrypted.
+    /// Creates an engine for a new connection that must be encrypted.
     public SSLEngine tlsEngine() {
         return certificates.serverEngine(clientCertificates);
     }
 
-    /// An engine for a new connection of any kind that the mode allows.
+    /// Creates an engine for a new connection. It also accepts a plain connection if TLS is optional.
     public SSLEngine engine() {
         return mode == TlsMode.OPTIONAL ? EitherWayEngine.server(tlsEngine()) : tlsEngine();
     }

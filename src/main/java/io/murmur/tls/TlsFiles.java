@@ -3,22 +3,22 @@ package io.murmur.tls;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// Where certificates are. All files are PEM or DER.
+/// The paths of the certificate and key files. Each file is in PEM or DER format.
 ///
-/// @param certificate the own certificate, then those that lead to its authority; null if there is none to show
-/// @param key the private key of the own certificate; null without a certificate
-/// @param authorities who signs the certificates of others; null for those that the Java runtime trusts
-/// @param password of the private key
+/// @param certificate the certificate of this process, followed by its intermediate certificates; null if it has none
+/// @param key the private key of that certificate; null if there is no certificate
+/// @param authorities the trusted certificate authorities; null for those of the Java runtime
+/// @param password the password of the private key
 public record TlsFiles(
         @Nullable Path certificate,
         @Nullable Path key,
         @Nullable Path authorities,
         KeyPassword password) {
 
-    /// No certificate to show, and the authorities of the Java runtime.
+    /// No certificate, and the trusted authorities of the Java runtime.
     public static final TlsFiles NONE = new TlsFiles(null, null, null);
 
-    /// Files with a key that is not encrypted.
+    /// Creates an instance for a key that is not encrypted.
     public TlsFiles(@Nullable Path certificate, @Nullable Path key, @Nullable Path authorities) {
         this(certificate, key, authorities, KeyPassword.NONE);
     }

@@ -1,9 +1,10 @@
 package io.murmur.tls;
 
-/// Whether something is used: TLS on a connection, or a certificate of the other end.
+/// Whether TLS, or a certificate of the peer, is off, optional or required.
 public enum TlsMode {
     OFF,
-    /// Both ways are accepted, which lets a running cluster change from one to the other.
+    /// Connections are accepted both with and without it, so that a running cluster can switch between off and
+    /// required.
     OPTIONAL,
     REQUIRED
 }

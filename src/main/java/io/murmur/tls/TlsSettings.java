@@ -2,20 +2,20 @@ package io.murmur.tls;
 
 import java.time.Duration;
 
-/// Settings of TLS, `murmur.tls` in the configuration.
+/// The TLS settings, from `murmur.tls` in the configuration.
 ///
-/// @param clients connections of Redis clients and over HTTP
-/// @param clientCertificates whether those clients show a certificate
-/// @param nodes connections between nodes; both ends show a certificate
-/// @param expiryWarning how long before a certificate expires the node warns of it
+/// @param clients the mode for Redis and HTTP connections
+/// @param clientCertificates whether these clients must, may or need not present a certificate
+/// @param nodes the mode for connections between nodes, on which both sides present a certificate
+/// @param expiryWarning how long before a certificate expires the node starts to warn
 public record TlsSettings(
         TlsFiles files, TlsMode clients, TlsMode clientCertificates, TlsMode nodes, Duration expiryWarning) {
 
-    /// Nothing is encrypted.
+    /// The settings that turn off all encryption.
     public static final TlsSettings OFF =
             new TlsSettings(TlsFiles.NONE, TlsMode.OFF, TlsMode.OFF, TlsMode.OFF, Duration.ofDays(30));
 
-    /// Whether any connection may be encrypted.
+    /// Returns whether any connection may be encrypted.
     public boolean isOn() {
         return clients != TlsMode.OFF || nodes != TlsMode.OFF;
     }

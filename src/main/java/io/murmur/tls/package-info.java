@@ -1,9 +1,10 @@
-/// TLS for connections of clients and between nodes.
+/// TLS for client connections and for connections between nodes.
 ///
-/// [io.murmur.tls.Certificates] reads certificates and keys and gives out contexts for connections. When files change,
-/// new connections use the new ones, unless these are worse: an [io.murmur.tls.OwnCertificate.Check] finds the
-/// [io.murmur.tls.Flaw]s of a certificate. [io.murmur.tls.EitherWayEngine] lets one port take encrypted connections and
-/// others. [io.murmur.tls.CertificateAuthority] signs certificates for `murmur certificates` and for tests.
+/// - [io.murmur.tls.Certificates] reads certificates and keys, and provides the contexts for connections. When the
+///   files change, new connections use the new certificates, unless these have a new problem.
+/// - An [io.murmur.tls.OwnCertificate.Check] finds the problems of a certificate, each as a [io.murmur.tls.Flaw].
+/// - [io.murmur.tls.EitherWayEngine] lets one port accept both encrypted and plain connections.
+/// - [io.murmur.tls.CertificateAuthority] issues certificates for `murmur certificates` and for tests.
 @NullMarked
 package io.murmur.tls;
 

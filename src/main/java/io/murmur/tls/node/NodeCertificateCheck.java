@@ -11,20 +11,20 @@ import java.util.List;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// Tries the certificate of a node as other nodes do: as that of a server and of a client, by the same authorities,
-/// and for the host that `murmur.cluster.nodes` gives the node.
+/// Checks this node's certificate in the way that other nodes will: as a server and as a client certificate, against
+/// the same authorities, and for the node's host in `murmur.cluster.nodes`.
 ///
-/// @param nodes whether connections between nodes are encrypted
-/// @param hosts of the cluster's nodes
-/// @param own the host of this node; null if it is not among them
-/// @param isAlone whether there are no other nodes
+/// @param nodes the TLS mode of connections between nodes
+/// @param hosts the hosts of the cluster's nodes
+/// @param own the host of this node, or null if it is not among them
+/// @param isAlone whether this node is the only one
 public record NodeCertificateCheck(
         TlsMode nodes, NodeHosts hosts, @Nullable String own, boolean isAlone) implements OwnCertificate.Check {
 
     private static final String ANY_PURPOSE = "2.5.29.37.0";
     private static final String FOR_SERVERS = "1.3.6.1.5.5.7.3.1";
     private static final String FOR_CLIENTS = "1.3.6.1.5.5.7.3.2";
-    /// How TLS 1.3 calls each way to exchange keys.
+    /// The name that is passed as the key exchange algorithm for all TLS 1.3 handshakes.
     private static final String ANY_EXCHANGE = "UNKNOWN";
 
     @Override
@@ -50,7 +50,8 @@ public record NodeCertificateCheck(
         return certificate.files().certificate() + ": the certificate of " + certificate.key();
     }
 
-    /// What others say who ask the authorities. An expired certificate is left out: its time is looked at elsewhere.
+    /// Returns why the trust manager rejects the certificate, or null if it accepts it. Skips a certificate outside
+    /// its validity period, which [OwnCertificate] reports.
     private @Nullable Flaw refusal(OwnCertificate certificate) {
         X509Certificate[] chain = certificate.key().chain().toArray(X509Certificate[]::new);
         X509ExtendedTrustManager authorities = certificate.authorities();
@@ -94,7 +95,8 @@ public record NodeCertificateCheck(
                         + (nodes == TlsMode.OFF ? "" : " and clientAuth") + ", or without any");
     }
 
-    /// Clients may know other authorities than nodes do.
+    /// Returns the flaw of a certificate that does not chain to a trusted authority. Without TLS between nodes its
+    /// effect is unknown, because clients may trust other authorities.
     private Flaw foreign(OwnCertificate certificate, CertificateException refused) {
         X509Certificate last = certificate.key().chain().getLast();
         return new Flaw(

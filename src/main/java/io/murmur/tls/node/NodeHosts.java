@@ -9,10 +9,12 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The hosts of a cluster's nodes. Decides whether a certificate is that of a node: its alternative names have to
-/// contain one of these hosts (RFC 9525), as a DNS name, a wildcard for the first label, or an IP address.
+/// The hosts of a cluster's nodes. Decides whether a certificate belongs to a node: its subject alternative names
+/// must include one of these hosts (RFC 9525). A name may be a DNS name, a wildcard for the first label, or an IP
+/// address.
 ///
-/// So the certificate of a client does not make a node, and neither does that of another cluster's node.
+/// A client's certificate therefore cannot be used to act as a node, and neither can a certificate from another
+/// cluster.
 public final class NodeHosts {
 
     private static final Integer DNS_NAME = 2;
@@ -22,12 +24,12 @@ public final class NodeHosts {
     private volatile List<String> hosts;
     private volatile Runnable unknownHost = () -> {};
 
-    /// @param hosts as `murmur.cluster.nodes` has them
+    /// @param hosts the hosts as written in `murmur.cluster.nodes`
     public NodeHosts(Collection<String> hosts) {
         this.hosts = canonical(hosts);
     }
 
-    /// The nodes have these hosts now. Connections that are open stay so.
+    /// Replaces the hosts. Open connections are not affected.
     void replace(Collection<String> current) {
         hosts = canonical(current);
     }
@@ -36,10 +38,12 @@ public final class NodeHosts {
         return hosts.stream().map(NodeHosts::canonical).distinct().toList();
     }
 
-    /// Why a certificate is not accepted, as the end of a sentence about it; null if it is.
+    /// Returns why a certificate is rejected, or null if it is accepted. The text continues a message that begins
+    /// with "The certificate of ...".
     ///
-    /// @param called the host to which this node has connected; null if the other end has connected. Remoting also
-    ///     tries other forms of a host's name. They are not configured, so any node may answer there.
+    /// @param called the host that this node connected to, or null for an incoming connection. Pekko's remoting
+    ///     also tries other forms of a host's name. These forms are not configured, so the certificate of any node
+    ///     is accepted for them
     public @Nullable String objection(X509Certificate certificate, @Nullable String called) {
         List<String> names = namesIn(certificate);
         if (names.isEmpty()) {
@@ -60,12 +64,13 @@ public final class NodeHosts {
                         + " by murmur plan join NAME=HOST:PORT";
     }
 
-    /// Runs `listener` whenever a node connects whose valid certificate is for other hosts only.
+    /// Runs `listener` whenever a peer connects with a valid certificate that names only unknown hosts.
     void whenUnknownHostCalls(Runnable listener) {
         unknownHost = listener;
     }
 
-    /// A connection was opened with a certificate that leads to the authorities, but is not accepted.
+    /// Reports an incoming connection whose certificate chains to a trusted authority, but names no host of the
+    /// cluster.
     void noteRefused(X509Certificate certificate) {
         if (!namesIn(certificate).isEmpty()) {
             unknownHost.run();
@@ -78,7 +83,7 @@ public final class NodeHosts {
                 || (dot > 0 && !isAddress(host) && names.contains(WILDCARD + host.substring(dot + 1)));
     }
 
-    /// The hosts that a certificate is for, without names of other kinds.
+    /// Returns the DNS names and IP addresses among the certificate's subject alternative names.
     private static List<String> namesIn(X509Certificate certificate) {
         try {
             Collection<List<?>> all = certificate.getSubjectAlternativeNames();

@@ -15,10 +15,10 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/// Makes the engines for connections between nodes. Thread-safe.
+/// Creates the TLS engines for connections between nodes. Thread-safe.
 ///
-/// Each connection gets a context of its own. So new certificates hold at once, and no session is resumed, which would
-/// spare the other end its certificate.
+/// Each connection gets its own context. New certificates therefore apply at once, and no session is resumed. A
+/// resumed session would let the peer skip presenting its certificate.
 public final class NodeTls {
 
     private final boolean isRequired;
@@ -32,39 +32,39 @@ public final class NodeTls {
         this.certificates = certificates;
     }
 
-    /// What the settings ask for; null if connections between nodes are not encrypted.
+    /// Returns an instance for the given mode, or null if connections between nodes are not encrypted.
     ///
-    /// @param hosts of the cluster's nodes
-    /// @param certificates null only if nothing is encrypted
+    /// @param hosts the hosts of the cluster's nodes
+    /// @param certificates the node's certificates, or null if it does not use TLS
     public static @Nullable NodeTls of(TlsMode mode, List<String> hosts, @Nullable Certificates certificates) {
         return mode == TlsMode.OFF || certificates == null
                 ? null
                 : new NodeTls(mode == TlsMode.REQUIRED, new NodeHosts(hosts), certificates);
     }
 
-    /// Accepts the certificates of these hosts from now on.
+    /// Replaces the hosts whose certificates are accepted.
     public void trust(List<String> current) {
         hosts.replace(current);
     }
 
-    /// Runs `listener` whenever a node is refused whose certificate is valid, but for no host of this cluster.
+    /// Runs `listener` whenever a peer is rejected whose certificate is valid, but names no host of this cluster.
     public void whenUnknownHostCalls(Runnable listener) {
         hosts.whenUnknownHostCalls(listener);
     }
 
-    /// Whether connections without TLS are refused.
+    /// Returns whether connections without TLS are rejected.
     public boolean isRequired() {
         return isRequired;
     }
 
-    /// An engine for an encrypted connection that another node has opened.
+    /// Creates an engine for an encrypted incoming connection.
     ///
-    /// @param connection from where or to which port, for the log
+    /// @param connection describes the connection's source or port, for log messages
     public SSLEngine accepting(String connection) {
         return EitherWayEngine.encrypted(serverEngine(), cause -> failed(connection, cause));
     }
 
-    /// The same, but the connection need not be encrypted unless TLS is required.
+    /// Like [#accepting], but also accepts a plain connection unless TLS is required.
     public SSLEngine acceptingEither(String connection) {
         return isRequired ? accepting(connection) : EitherWayEngine.server(serverEngine());
     }
@@ -80,12 +80,12 @@ public final class NodeTls {
         return engine;
     }
 
-    /// An engine for an encrypted connection to another node.
+    /// Creates an engine for an encrypted connection to another node.
     public SSLEngine connecting(String host, int port) {
         return EitherWayEngine.encrypted(clientEngine(host, port), cause -> failed("to " + host + ":" + port, cause));
     }
 
-    /// An engine for a connection to another node that does not encrypt.
+    /// Creates an engine for a plain connection to a node that does not use TLS.
     public SSLEngine connectingPlain(String host, int port) {
         return EitherWayEngine.plain(clientEngine(host, port));
     }
@@ -113,7 +113,7 @@ public final class NodeTls {
         }
     }
 
-    /// How many connections were refused, by reason.
+    /// Returns the number of rejected connections for each reason.
     public Map<String, LongSupplier> refused() {
         return refusals.counters();
     }

@@ -10,7 +10,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// Accepts the certificates of nodes: signed by the authorities, valid now, and for a host of the cluster.
+/// The trust manager for connections between nodes. It accepts a certificate that is signed by a trusted authority,
+/// is currently valid, and names a host of the cluster.
 final class NodeTrust extends X509ExtendedTrustManager {
 
     private final X509ExtendedTrustManager authorities;
@@ -18,7 +19,8 @@ final class NodeTrust extends X509ExtendedTrustManager {
     private final RefusalLog refusals;
     private final boolean isRequired;
 
-    /// @param isRequired else an unacceptable certificate is only logged: who may connect without TLS may do so with it
+    /// @param isRequired whether TLS is required. If not, an unacceptable certificate is only logged, because the
+    ///     peer could also connect without TLS
     NodeTrust(X509ExtendedTrustManager authorities, NodeHosts hosts, RefusalLog refusals, boolean isRequired) {
         this.authorities = authorities;
         this.hosts = hosts;
@@ -26,7 +28,7 @@ final class NodeTrust extends X509ExtendedTrustManager {
         this.isRequired = isRequired;
     }
 
-    /// A check by the authorities, which may throw.
+    /// A call of the authorities' trust manager, which throws if it rejects the certificate.
     private interface Check {
         void run() throws CertificateException;
     }
@@ -96,8 +98,8 @@ final class NodeTrust extends X509ExtendedTrustManager {
         check(chain, null, () -> authorities.checkServerTrusted(chain, type));
     }
 
-    /// Names no authorities to the other end. It would keep back a certificate of another one, and the log could not
-    /// say whose it is.
+    /// Returns no issuers. Given a list, a peer would withhold a certificate from another authority, and the log
+    /// could not name its owner.
     @Override
     public X509Certificate[] getAcceptedIssuers() {
         return new X509Certificate[0];

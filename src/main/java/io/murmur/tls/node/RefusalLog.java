@@ -13,14 +13,14 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Counts refused connections between nodes, and logs each reason once an hour. Thread-safe.
+/// Counts rejected connections between nodes, and logs each distinct message at most once an hour. Thread-safe.
 final class RefusalLog {
 
-    /// What was refused.
+    /// The reason why a connection was rejected.
     enum Reason {
-        /// A certificate that is not that of a node of this cluster, or has expired.
+        /// The peer's certificate has expired, or does not belong to a node of this cluster.
         CERTIFICATE,
-        /// No TLS, no certificate, or this node's own certificate at the other end.
+        /// The peer did not use TLS, presented no certificate, or rejected this node's certificate.
         HANDSHAKE
     }
 
@@ -33,7 +33,10 @@ final class RefusalLog {
             Arrays.stream(Reason.values()).collect(Collectors.toMap(reason -> reason, _ -> new LongAdder()));
     private final SequencedMap<String, Long> logged = new LinkedHashMap<>();
 
-    /// @param sentence names the other end, and says what to do. It may contain text from there.
+    /// Counts a rejection, and logs it unless the same message was logged recently.
+    ///
+    /// @param sentence a message that names the peer and says what to do. It is sanitized, because it may contain
+    ///     text from the peer
     void add(Reason reason, String sentence) {
         Objects.requireNonNull(counts.get(reason)).increment();
         if (isNew(sentence)) {
@@ -57,7 +60,7 @@ final class RefusalLog {
         return true;
     }
 
-    /// How many connections were refused, by reason.
+    /// Returns the number of rejected connections for each reason.
     Map<String, LongSupplier> counters() {
         return counts.entrySet().stream()
                 .collect(Collectors.toMap(

@@ -1,11 +1,11 @@
-/// Mutual TLS between the nodes of a cluster: both ends show a certificate.
+/// Mutual TLS between the nodes of a cluster: both sides present a certificate.
 ///
-/// [io.murmur.tls.node.NodeTls] makes an engine for each connection, [io.murmur.tls.node.NodeHosts] decides which
-/// certificates are those of nodes.
+/// [io.murmur.tls.node.NodeTls] creates an engine for each connection. [io.murmur.tls.node.NodeHosts] decides which
+/// certificates belong to nodes.
 ///
-/// Pekko does not report failed connections to the engine. While TLS is optional, a node therefore probes its peer for
-/// TLS on a separate connection. A proxy in front of Pekko was rejected, because any local process could bypass it
-/// without a certificate.
+/// Pekko does not report failed connections to the engine. While TLS is optional, a node therefore probes its peer
+/// for TLS on a separate connection. A proxy in front of Pekko was rejected, because any local process could bypass
+/// it without a certificate.
 @NullMarked
 package io.murmur.tls.node;
 
