@@ -4,17 +4,18 @@ import io.murmur.access.rules.User;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Who may use a node, `murmur.access` in the configuration.
+/// The access control settings, from `murmur.access` in the configuration.
 ///
-/// @param users those that commands cannot change
-/// @param mayBeOpen whether a new node may start although everybody in its network could use it
+/// @param users the configured users, which commands cannot change
+/// @param mayBeOpen whether a new node may start although any client in its network would have full access
 public record AccessSettings(List<ConfiguredUser> users, boolean mayBeOpen) {
 
     public AccessSettings {
         users = List.copyOf(users);
     }
 
-    /// The password of a user as it stands in the configuration; null if there is none, or only its hash.
+    /// Returns the configured plaintext password of a user. Returns null if there is none, or if only a hash is
+    /// configured.
     public @Nullable String passwordOf(String user) {
         return users.stream()
                 .filter(each -> each.name().equals(user))
@@ -25,7 +26,7 @@ public record AccessSettings(List<ConfiguredUser> users, boolean mayBeOpen) {
                 .orElse(null);
     }
 
-    /// Whether clients may do everything without a password on a node that knows only these users.
+    /// Returns whether these users alone would let clients do everything without a password.
     public boolean isOpen() {
         return users.stream().allMatch(user -> !user.name().equals(User.DEFAULT) || user.isOpen());
     }

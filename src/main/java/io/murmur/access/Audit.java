@@ -13,19 +13,19 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes who was refused, and who changed users, to the logger `murmur.audit`, and counts refusals. Thread-safe.
+/// Writes denied requests and changes of users to the logger `murmur.audit`, and counts the denials. Thread-safe.
 ///
-/// An address gets some lines a second. Its other refusals are counted, and the next line says how many they
-/// were.
+/// Each client host is limited to a few log lines per second. Further denials are only counted, and the next line
+/// reports their number.
 public final class Audit {
 
-    /// Why somebody was refused.
+    /// The reason why a client was denied.
     public enum Reason {
-        /// No encrypted connection came about.
+        /// The TLS handshake failed.
         TLS,
         /// The client has not logged in.
         LOGIN,
-        /// Name or password were wrong, or the user is off.
+        /// The name or the password was wrong, or the user is disabled.
         PASSWORD,
         /// The user may not use the command.
         COMMAND,
@@ -57,23 +57,23 @@ public final class Audit {
         }
     }
 
-    /// Refusals since the start, by reason in lower case.
+    /// Returns the number of denials since startup, keyed by the reason in lower case.
     public Map<String, LongSupplier> counts() {
         Map<String, LongSupplier> named = new TreeMap<>();
         counts.forEach((reason, count) -> named.put(reason.name().toLowerCase(Locale.ROOT), count::sum));
         return named;
     }
 
-    /// Refusals for one reason since the start.
+    /// Returns the number of denials for one reason since startup.
     public long count(Reason reason) {
         return Objects.requireNonNull(counts.get(reason)).sum();
     }
 
-    /// Notes a refusal.
+    /// Counts and logs a denial.
     ///
-    /// @param user the name that the client gave
-    /// @param address of the client, as `host:port`
-    /// @param what the command, key or route
+    /// @param user the user name that the client gave
+    /// @param address the client's address, as `host:port`
+    /// @param what the command, key or HTTP route that was denied
     public void refused(Reason reason, String user, String address, String what) {
         Objects.requireNonNull(counts.get(reason)).increment();
         long leftOut = leftOut(address.substring(0, Math.max(0, address.lastIndexOf(':'))));
@@ -88,12 +88,13 @@ public final class Audit {
         }
     }
 
-    /// Notes that no encrypted connection came about.
+    /// Counts and logs a failed TLS handshake.
     public void refusedHandshake(InetSocketAddress client, String why) {
         refused(Reason.TLS, "-", client.getAddress().getHostAddress() + ":" + client.getPort(), why);
     }
 
-    /// How many refusals of this address have no line yet; -1 if this one gets none, either.
+    /// Applies the rate limit. Returns -1 if this denial must not be logged. Otherwise returns the number of
+    /// denials that were suppressed since the host's last line.
     private synchronized long leftOut(String host) {
         if (windows.size() >= ADDRESSES_MAX && !windows.containsKey(host)) {
             windows.remove(windows.keySet().iterator().next());
@@ -113,14 +114,14 @@ public final class Audit {
         return leftOut;
     }
 
-    /// Notes that `user` has changed users.
+    /// Logs that `user` has changed a user.
     ///
-    /// @param what the change, without passwords
+    /// @param what a description of the change, without passwords
     public void changed(String user, String address, String what) {
         LOG.info("{} at {}: {}", shown(user), address, shown(what));
     }
 
-    /// Text of a client on one line, so that it cannot look like another entry.
+    /// Quotes, escapes and truncates text from a client, so that it cannot forge a log entry.
     private static String shown(String text) {
         StringBuilder line = new StringBuilder("'");
         for (char letter :

@@ -7,48 +7,48 @@ import io.murmur.resp.CommandTable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A user of `murmur.access.users`.
+/// A user that is defined in `murmur.access.users`.
 ///
-/// @param words rules as `ACL SETUSER` takes them, applied to a user that may do nothing
-/// @param limits of what the user takes up on one node
+/// @param words rules in the syntax of `ACL SETUSER`, applied to a user without any permissions
+/// @param limits the user's resource limits on one node
 public record ConfiguredUser(String name, List<String> words, UserLimits limits) {
 
     public ConfiguredUser {
         words = List.copyOf(words);
     }
 
-    /// A user without limits.
+    /// Creates a user without limits.
     public ConfiguredUser(String name, List<String> words) {
         this(name, words, UserLimits.NONE);
     }
 
-    /// Whether a password is given as a hash, which is a word of its own.
+    /// Returns whether a password is given as `#hash`, which is already a complete rule.
     public static boolean isHash(String password) {
         return password.startsWith("#") && Passwords.isHash(password.substring(1));
     }
 
-    /// Checks the name and the words.
+    /// Validates the name and the rules.
     ///
-    /// @throws MalformedBytes when one is not a rule; the message names it
+    /// @throws MalformedBytes if the name or a rule is invalid. The message says which
     public void check(CommandTable table) {
         User.checkName(name);
         words.stream().filter(word -> word.startsWith("#")).forEach(word -> Passwords.check(word.substring(1)));
         withoutPasswords(table);
     }
 
-    /// Whether everybody may do everything as this user. Its words must have been checked.
+    /// Returns whether any client can log in as this user and do everything. The rules must have passed [#check].
     boolean isOpen() {
         return withoutPasswords(null).isOpen();
     }
 
-    /// The user with an empty hash for each password, since hashing takes time.
+    /// Builds the user with an empty hash in place of each password, because hashing is slow.
     private User withoutPasswords(@Nullable CommandTable table) {
         UserEditor editor = new UserEditor(User.blank(name), table);
         words.forEach(word -> editor.apply(word.startsWith(">") ? "#" : word));
         return editor.user();
     }
 
-    /// Does not show the words, among which are passwords.
+    /// Returns only the name, because the rules contain passwords.
     @Override
     public String toString() {
         return name;

@@ -17,11 +17,11 @@ import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/// Makes and checks salted hashes of passwords: PBKDF2 over the SHA-256 that Redis keeps, so that its `#hash`
-/// can be taken over. As text they are `pbkdf2:rounds:salt:hash`. Thread-safe.
+/// Creates and checks salted password hashes, in the text form `pbkdf2:rounds:salt:hash`. The input of PBKDF2 is the
+/// SHA-256 that Redis stores, so that a `#hash` from Redis can be imported. Thread-safe.
 ///
-/// A check takes milliseconds. A password that was right once is recognised in microseconds afterwards, so that
-/// all clients can come back at once: memory holds its HMAC under a key of this process.
+/// A check takes milliseconds. After a successful check, the password's HMAC under a random key of this process is
+/// cached. The same password is then recognized in microseconds, so that all clients can reconnect at once.
 final class Passwords {
 
     private static final Pattern SALTED = Pattern.compile("pbkdf2:[1-9][0-9]{0,5}:[0-9a-f]{32}:[0-9a-f]{64}");
@@ -33,7 +33,7 @@ final class Passwords {
 
     private final SecureRandom random = new SecureRandom();
     private final SecretKeySpec processKey = new SecretKeySpec(randomBytes(32), HMAC);
-    /// Stands for the password of users that do not exist, so that these take as long to refuse.
+    /// The salt that is used for users that do not exist, so that rejecting them takes as long as a real check.
     private final String nobody = newPrefix();
     private final Map<String, byte[]> recognised = new ConcurrentHashMap<>();
 
@@ -47,12 +47,12 @@ final class Passwords {
         return "pbkdf2:" + ROUNDS + ":" + HexFormat.of().formatHex(randomBytes(SALT_BYTES)) + ":";
     }
 
-    /// Whether Redis or Murmur prints such a hash.
+    /// Returns whether `text` is a password hash in the format of Redis or Murmur.
     static boolean isHash(String text) {
         return SHA_256.matcher(text).matches() || SALTED.matcher(text).matches();
     }
 
-    /// @throws MalformedBytes when `hash` is none that Redis or Murmur prints
+    /// @throws MalformedBytes if `hash` is not a password hash in the format of Redis or Murmur
     static void check(String hash) {
         if (!isHash(hash)) {
             throw new MalformedBytes("Error in ACL SETUSER modifier '#" + hash + "': a password hash is what ACL LIST"
@@ -60,9 +60,10 @@ final class Passwords {
         }
     }
 
-    /// The word of `ACL SETUSER` that means the same as `word`, with a salted hash in place of a password.
+    /// Rewrites a rule of `ACL SETUSER` so that it has a salted hash in place of a password. Returns other rules
+    /// unchanged.
     ///
-    /// @param existing the salted hashes that the user has
+    /// @param existing the salted hashes that the user already has
     String withHash(String word, List<String> existing) {
         String rest = word.isEmpty() ? "" : word.substring(1);
         return switch (word.isEmpty() ? ' ' : word.charAt(0)) {
@@ -85,7 +86,7 @@ final class Passwords {
         return found;
     }
 
-    /// The SHA-256 of a password, as Redis prints it.
+    /// Returns the SHA-256 of a password in hexadecimal, as Redis prints it.
     static String sha256(byte[] password) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(password);
@@ -95,8 +96,8 @@ final class Passwords {
         }
     }
 
-    /// The salted hash for a SHA-256. It uses the salt of the user's other passwords, so that one computation
-    /// tells whether a password is any of them.
+    /// Returns the salted hash for a SHA-256. Reuses the salt of the user's other passwords, so that one
+    /// computation checks a password against all of them.
     private String salted(String sha256, List<String> others) {
         return hash(sha256, others.isEmpty() ? newPrefix() : prefixOf(others.getFirst()));
     }
@@ -119,8 +120,8 @@ final class Passwords {
         }
     }
 
-    /// The hash among `salted` that belongs to the password with this SHA-256, or null. Takes milliseconds,
-    /// also if there is no hash.
+    /// Returns the hash in `salted` that matches the password with this SHA-256, or null. Takes milliseconds, even
+    /// if `salted` is empty.
     @Nullable
     String find(List<String> salted, String sha256) {
         String computed = hash(sha256, salted.isEmpty() ? nobody : prefixOf(salted.getFirst()));
@@ -139,7 +140,7 @@ final class Passwords {
         return found;
     }
 
-    /// Whether the password with this SHA-256 was right before for one of these hashes.
+    /// Returns whether the cache shows that the password with this SHA-256 matches one of these hashes.
     boolean recognises(List<String> salted, String sha256) {
         byte[] keyed = keyed(sha256);
         boolean isKnown = false;
@@ -160,7 +161,7 @@ final class Passwords {
         }
     }
 
-    /// Forgets the passwords of all other hashes.
+    /// Removes the cached passwords of all hashes that are not in `salted`.
     void keepOnly(Collection<String> salted) {
         recognised.keySet().retainAll(salted);
     }

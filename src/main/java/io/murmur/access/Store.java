@@ -3,18 +3,18 @@ package io.murmur.access;
 import io.murmur.access.rules.UserTable;
 import java.io.IOException;
 
-/// Keeps the table of users on disk, and tells other nodes of changes.
+/// Persists the table of users, and notifies other nodes of changes.
 public interface Store {
 
-    /// The table that was written last; [UserTable#EMPTY] if there is none.
+    /// Returns the last table that was written, or [UserTable#EMPTY] if there is none.
     UserTable read() throws IOException;
 
-    /// Called before a command changes a user on this node.
+    /// Checks that a command may change a user on this node. Called before each such change.
     ///
-    /// @throws IOException when it may not; [NotNow] if it may soon
+    /// @throws IOException if changes are not allowed; [NotNow] if they may be allowed soon
     void admitChange() throws IOException;
 
-    /// A command may not change users yet. Nothing has changed, so it can be repeated.
+    /// Users cannot be changed yet. Nothing has changed, so the command can be retried.
     final class NotNow extends IOException {
 
         private static final long serialVersionUID = 1L;
@@ -24,9 +24,9 @@ public interface Store {
         }
     }
 
-    /// Returns when the table is on disk. Never called by two threads at the same time.
+    /// Writes the table durably. Never called by two threads at the same time.
     void write(UserTable table) throws IOException;
 
-    /// This node has changed a user. The table is on disk already.
+    /// Reports that this node has changed a user. The table is already on disk.
     void changed(UserTable table);
 }

@@ -1,12 +1,12 @@
 package io.murmur.access;
 
-/// How much a configured user may take up on one node.
+/// The resource limits of a configured user on one node.
 ///
-/// @param connectionsMax connections at a time
-/// @param commandsMax commands under way at a time
-/// @param bytesMax memory of these commands and their answers
+/// @param connectionsMax the maximum number of open connections
+/// @param commandsMax the maximum number of commands in flight
+/// @param bytesMax the maximum memory for these commands and their replies
 public record UserLimits(int connectionsMax, int commandsMax, long bytesMax) {
 
-    /// More than a node can take.
+    /// Limits that are too high for a node to reach.
     public static final UserLimits NONE = new UserLimits(1_000_000, 1_000_000, 1L << 40);
 }

@@ -34,10 +34,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The users of this node. Thread-safe.
+/// The users of this node. Servers call this class to authenticate clients, to check permissions and to change users.
+/// Thread-safe.
 ///
-/// A configured user hides one of the same name in the shared table, and commands cannot change it. Without
-/// either, [User#DEFAULT] may do everything and needs no password, as in Redis.
+/// Users come from the configuration and from the [UserTable] that all nodes share. A configured user overrides a
+/// shared user of the same name, and commands cannot change it. If neither source defines [User#DEFAULT], that user
+/// may do everything without a password, as in Redis.
 public final class Users {
 
     private static final Logger LOG = LoggerFactory.getLogger(Users.class);
@@ -68,7 +70,7 @@ public final class Users {
 
     private volatile State state;
 
-    /// @throws IOException when the store cannot be read
+    /// @throws IOException if the store cannot be read
     public Users(Collection<ConfiguredUser> configured, Store store, NodeId self, InstantSource clock)
             throws IOException {
         for (ConfiguredUser user : configured) {
@@ -83,15 +85,15 @@ public final class Users {
         worker.allowCoreThreadTimeOut(true);
     }
 
-    /// Checks a password that nobody has, if there are any. A JVM that has just started needs up to two seconds for the
-    /// first one; clients should not wait for it.
+    /// Warms up password hashing with a dummy check, if any user has a password. The first check in a new JVM takes
+    /// up to two seconds, and clients should not have to wait for it.
     public void prepare() {
         if (all().stream().anyMatch(user -> !user.passwords().isEmpty())) {
             passwords.find(List.of(), Passwords.sha256(new byte[0]));
         }
     }
 
-    /// Reads the facts about all commands, which rules refer to.
+    /// Reads the command table, which defines the commands and categories that rules refer to.
     public static CommandTable readCommands() throws IOException {
         try (InputStream in = CommandTable.class.getResourceAsStream(CommandTable.RESOURCE)) {
             if (in == null) {
@@ -129,7 +131,6 @@ public final class Users {
         }
     }
 
-    /// The facts about all commands.
     public CommandTable commands() {
         return commands;
     }
@@ -138,12 +139,12 @@ public final class Users {
         return state.byName().get(name);
     }
 
-    /// All users by name.
+    /// Returns all users, sorted by name.
     public List<User> all() {
         return new ArrayList<>(state.byName().values());
     }
 
-    /// How much a user may take up on this node.
+    /// Returns the resource limits of a user on this node.
     public UserLimits limitsOf(String name) {
         return limits.getOrDefault(name, UserLimits.NONE);
     }
@@ -152,10 +153,10 @@ public final class Users {
         return configured.containsKey(name);
     }
 
-    /// Checks a name and a password, on a thread of its own if the password is new.
+    /// Authenticates a user. A password that is not cached is checked on the worker thread.
     ///
-    /// @return the user, or null if name or password is wrong or the user is off. Fails with
-    ///     [RejectedExecutionException] if too many passwords wait to be checked.
+    /// @return the user, or null if the name or the password is wrong or the user is disabled. Fails with
+    ///     [RejectedExecutionException] if too many passwords wait to be checked
     public CompletionStage<@Nullable User> login(String name, byte[] password) {
         String sha256 = Passwords.sha256(password);
         User user = find(name);
@@ -165,13 +166,13 @@ public final class Users {
         return later(() -> {
             User now = find(name);
             List<String> hashes = now != null && now.isOn() ? now.passwords() : List.of();
-            // Many clients may have sent it at once, and the first of them was checked by now.
+            // Check the cache again: another client may have sent the same password while this task was queued.
             return passwords.recognises(hashes, sha256) || passwords.find(hashes, sha256) != null ? now : null;
         });
     }
 
-    /// Runs `work`, which may take a while, on the thread for passwords and changes of users. Fails with
-    /// [RejectedExecutionException] if too much waits there.
+    /// Runs slow `work` on the worker thread, which checks passwords and changes users. The result fails with
+    /// [RejectedExecutionException] if that thread's queue is full.
     public <T extends @Nullable Object> CompletionStage<T> later(Supplier<T> work) {
         try {
             return CompletableFuture.supplyAsync(work, worker);
@@ -181,14 +182,14 @@ public final class Users {
         }
     }
 
-    /// Why a user may not carry out a command; null if it may.
+    /// Returns why a user may not execute a command, or null if the command is allowed.
     ///
     /// @param words the command and its arguments, such as `KV.GET` and a key
     public @Nullable Refusal refusal(User user, String... words) {
         return refusal(user, Request.of(words));
     }
 
-    /// Why a user may not carry out a command on a key; null if it may.
+    /// Returns why a user may not execute a command on a key, or null if the command is allowed.
     public @Nullable Refusal refusal(User user, String command, Key key) {
         return refusal(user, Request.ofBytes(command.getBytes(StandardCharsets.UTF_8), key.name()));
     }
@@ -199,19 +200,20 @@ public final class Users {
         return user.refusal(Objects.requireNonNull(facts, request.text(0)), request);
     }
 
-    /// Sets or changes a user by the words of `ACL SETUSER`. Takes milliseconds for each password; otherwise as
-    /// [#change].
+    /// Creates or changes a user with the rules of `ACL SETUSER`, and stores it with [#change]. Hashing takes
+    /// milliseconds for each password.
     ///
-    /// @throws io.murmur.bytes.MalformedBytes when a word is not a rule; then nothing has changed
+    /// @throws io.murmur.bytes.MalformedBytes if a rule is invalid. Nothing has changed in that case
     public void edit(String name, List<String> words) throws IOException {
         User start = find(name);
         change(name, edited(start == null ? User.blank(name) : start, words).text());
     }
 
-    /// Sets or deletes a user on all nodes. Returns when this node has it on disk and has told the others.
+    /// Sets or deletes a user on all nodes. Returns after this node has persisted the change and sent it to the
+    /// other nodes.
     ///
-    /// @param text what [User#text] returns; null to delete the user
-    /// @throws IOException when it is not on disk, or the table has no room for it; then nothing has changed
+    /// @param text the result of [User#text], or null to delete the user
+    /// @throws IOException if the change cannot be persisted or the table is full. Nothing has changed in that case
     public void change(String name, @Nullable String text) throws IOException {
         if (isConfigured(name)) {
             throw new IOException("the user " + name + " stands in murmur.access.users of this node's configuration,"
@@ -221,7 +223,7 @@ public final class Users {
         synchronized (writing) {
             UserTable before = table();
             UserRecord earlier = before.records().get(name);
-            // A clock that was set back must not make this change older than what it changes.
+            // The change must be newer than the record that it replaces, even if the clock was set back.
             long millis = Math.max(clock.millis(), earlier == null ? 0 : earlier.millis() + 1);
             UserTable after = before.with(name, new UserRecord(text, millis, self));
             if (text != null && after.encoded().length > UserTable.BYTES_MAX) {
@@ -234,14 +236,14 @@ public final class Users {
         store.changed(table());
     }
 
-    /// The users that commands have set, on whichever node.
+    /// Returns the users that commands have set on any node.
     public UserTable table() {
         return state.table();
     }
 
-    /// Takes over newer changes that another node has sent. Does not wait for the disk: call [#save] afterwards.
+    /// Merges a table from another node into this node's table. Does not write to disk, so call [#save] afterwards.
     ///
-    /// @return whether there was a newer one
+    /// @return whether `other` had a newer change
     public boolean learn(UserTable other) {
         synchronized (watchers) {
             UserTable merged = table().merge(other);
@@ -256,14 +258,14 @@ public final class Users {
         return true;
     }
 
-    /// Writes to disk what [#learn] has brought.
+    /// Persists the current table, including the changes from [#learn].
     public void save() throws IOException {
         synchronized (writing) {
             store.write(table());
         }
     }
 
-    /// Where all servers note refusals.
+    /// Returns the audit log, to which all servers report denials.
     public Audit audit() {
         return audit;
     }

@@ -1,7 +1,8 @@
-/// The users of a running node: those of the configuration, and those that commands have set on any node.
+/// The users of a running node: those from the configuration, and those that commands have set on any node. [Users]
+/// is the entry point.
 ///
-/// Entry class: [Users]. The rules are in `io.murmur.access.rules`; this package has what a state machine
-/// must not do: passwords, locks, files.
+/// The permission rules are in `io.murmur.access.rules`. This package has the parts that a deterministic state
+/// machine must not contain: password hashing, locks and files.
 @NullMarked
 package io.murmur.access;
 

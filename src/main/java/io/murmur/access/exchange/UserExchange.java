@@ -13,27 +13,28 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/// Compares the users of this node with those of others. Not thread-safe.
+/// The state machine that synchronizes the users of this node with those of other nodes. Not thread-safe.
 ///
-/// An exchange goes one of two ways:
+/// An exchange starts with a [UserMessage.Compare], which carries a hash of the sender's users:
 ///
-/// - compare -> tell nothing, if both nodes have the same users;
-/// - compare -> tell all -> tell what the other node lacks, if it lacks anything.
+/// - If the hashes are equal, the receiver replies with an empty table.
+/// - Otherwise the receiver replies with its whole table. The sender merges that table, and sends back any changes
+///   that the receiver lacks.
 ///
-/// Merging takes no harm from lost, late or repeated messages, and so an exchange leaves no state. The machine holds no
-/// users either: each input brings them.
+/// Merging tolerates lost, late and duplicated messages, so an exchange keeps no state. The machine does not store
+/// the users either: each input contains them.
 public final class UserExchange implements Machine<UserInput, Void> {
 
     private final Supplier<List<NodeId>> members;
     private final RandomGenerator random;
     private final Safeguards safeguards;
-    /// The members that have not answered since [UserInput.Opening].
+    /// The members that have not replied since [UserInput.Opening].
     private final TreeSet<NodeId> awaited = new TreeSet<>();
 
     private long correlation;
 
-    /// @param members all other members of the cluster, as they are at the moment
-    /// @param safeguards all of them, except in tests
+    /// @param members supplies the current other members of the cluster
+    /// @param safeguards the enabled safety rules. Only tests disable any
     public UserExchange(Supplier<List<NodeId>> members, RandomGenerator random, Safeguards safeguards) {
         this.members = members;
         this.random = random;
@@ -41,7 +42,7 @@ public final class UserExchange implements Machine<UserInput, Void> {
         this.correlation = random.nextLong();
     }
 
-    /// The same for equal tables.
+    /// Returns a hash that is equal for equal tables.
     static long hashOf(UserTable users) {
         byte[] encoded = users.encoded();
         return XxHash64.hash(encoded, 0, encoded.length, 0);
@@ -104,7 +105,7 @@ public final class UserExchange implements Machine<UserInput, Void> {
         }
     }
 
-    /// Without the safeguard, what was told last replaces what is known.
+    /// Merges two tables. If a test disables the safeguard, the received table replaces the local one.
     private UserTable merge(UserTable users, UserTable told) {
         return safeguards.has(Safeguard.MERGE_USERS) ? users.merge(told) : told;
     }

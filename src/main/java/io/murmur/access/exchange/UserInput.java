@@ -7,7 +7,7 @@ import java.util.List;
 /// The inputs of [UserExchange]. Each contains the users that this node has at that moment.
 public sealed interface UserInput {
 
-    /// A round has passed.
+    /// The periodic timer has fired.
     record Ticked(UserTable users) implements UserInput {}
 
     /// This node is about to accept clients. Before that, it compares its users with those of `members`.

@@ -3,14 +3,14 @@ package io.murmur.access.exchange;
 import io.murmur.access.rules.UserTable;
 import io.murmur.machine.Message;
 
-/// What [UserExchange] publishes on its own node.
+/// The events that [UserExchange] publishes on its own node.
 public sealed interface UserNotice extends Message {
 
-    /// Another node has brought newer changes.
+    /// Another node has sent newer changes.
     ///
-    /// @param users all users, with these changes
+    /// @param users the whole table, including these changes
     record Learnt(UserTable users) implements UserNotice {}
 
-    /// All members of [UserInput.Opening] have answered, and what they knew is learnt.
+    /// All members named in [UserInput.Opening] have replied, and their changes are merged.
     record Compared() implements UserNotice {}
 }

@@ -1,10 +1,11 @@
-/// Keeps the users that commands have set the same on all nodes.
+/// Replicates the users that commands have set to all nodes. [UserExchange] is the entry point.
 ///
-/// A change is told to all members at once. Each round a node also sends the hash of its users to a random member, and
-/// if they differ, both get what they lack: so a change also reaches nodes that were away. Entry: [UserExchange].
+/// A change is sent to all members at once. Each node also periodically sends the hash of its users to a random
+/// member. If the hashes differ, both nodes receive the changes that they lack. So a change also reaches nodes that
+/// were unreachable.
 ///
-/// Invariant: a node never goes back to an older change of a user ([Safeguard#MERGE_USERS]). What is not here:
-/// the rule that merges two tables ([io.murmur.access.rules.UserTable]).
+/// Invariant: a node never returns to an older version of a user ([Safeguard#MERGE_USERS]). The rule that merges two
+/// tables is in [io.murmur.access.rules.UserTable].
 @NullMarked
 package io.murmur.access.exchange;
 

@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Allows or forbids a command, a subcommand, or all commands of a category.
 ///
-/// @param name as in the table of commands, `GET` or `CONFIG GET`; or a category with `@`, in lower case
+/// @param name a name from the command table, such as `GET` or `CONFIG GET`, or `@` and a category in lower case
 record CommandRule(boolean allows, String name) {
 
     static final String ALL = "@all";
 
-    /// The rule that `+text` or `-text` means.
+    /// Parses the rule `+text` or `-text`.
     static CommandRule of(boolean allows, String text) {
         return new CommandRule(
                 allows,
@@ -25,7 +25,7 @@ record CommandRule(boolean allows, String name) {
         return name.startsWith("@");
     }
 
-    /// Why Murmur has nothing that this rule is about; null if it has.
+    /// Returns an error message if the rule names an unknown command or category, and null otherwise.
     @Nullable
     String fault(CommandTable table) {
         if (name.equals(ALL) || (isCategory() && CommandFacts.CATEGORIES.contains(name.substring(1)))) {
@@ -47,17 +47,17 @@ record CommandRule(boolean allows, String name) {
         return covers(command.name());
     }
 
-    /// Whether this rule takes away all that `earlier` said.
+    /// Returns whether this rule overrides `earlier` completely.
     boolean replaces(CommandRule earlier) {
         return name.equals(ALL) || covers(earlier.name);
     }
 
-    /// Whether `other` is the same name, or a subcommand of it.
+    /// Returns whether `other` is this rule's name or one of its subcommands.
     private boolean covers(String other) {
         return other.startsWith(name) && (other.length() == name.length() || other.charAt(name.length()) == ' ');
     }
 
-    /// The word that makes this rule.
+    /// Returns the rule in the syntax of `ACL SETUSER`.
     @Override
     public String toString() {
         return (allows ? "+" : "-") + name.toLowerCase(Locale.ROOT).replace(' ', '|');

@@ -21,7 +21,7 @@ record KeyRule(String pattern, boolean mayRead, boolean mayWrite, GlobPattern gl
         return (mayRead || !use.reads()) && (mayWrite || !use.writes()) && glob.matches(key);
     }
 
-    /// The word that makes this rule.
+    /// Returns the rule in the syntax of `ACL SETUSER`.
     @Override
     public String toString() {
         return (mayRead && mayWrite ? BOTH : mayRead ? "%R~" : "%W~") + pattern;

@@ -1,12 +1,12 @@
 package io.murmur.access.rules;
 
-/// Why a user may not do something.
+/// The reason why a user may not execute a request.
 ///
-/// @param object the command, in lower case, the key or the channel
-/// @param sentence names what is missing
+/// @param object the denied command (in lower case), key or channel
+/// @param sentence an error message that names the missing permission
 public record Refusal(Reason reason, String object, String sentence) {
 
-    /// What the user lacks.
+    /// The kind of permission that the user lacks.
     public enum Reason {
         COMMAND,
         KEY,

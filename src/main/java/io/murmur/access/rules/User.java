@@ -12,14 +12,14 @@ import java.util.StringJoiner;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// A user and what it may do. Immutable.
+/// A user and its permissions, as in Redis ACLs. Immutable.
 ///
 /// @param isOn whether clients may log in as this user
-/// @param needsNoPassword whether any password is right
-/// @param passwords salted hashes
-/// @param keys no key beyond these; one rule `~*` stands for all keys
-/// @param channels patterns of the channels that the user may publish and subscribe to
-/// @param commands of the rules that are about a command the last one holds
+/// @param needsNoPassword whether any password is accepted
+/// @param passwords the salted hashes of the user's passwords
+/// @param keys the keys that the user may access. The single rule `~*` allows all keys
+/// @param channels the patterns of the channels that the user may publish and subscribe to
+/// @param commands the command rules. If several rules apply to a command, the last one wins
 public record User(
         String name,
         boolean isOn,
@@ -44,9 +44,9 @@ public record User(
         commands = List.copyOf(commands);
     }
 
-    /// Checks a name.
+    /// Validates a user name.
     ///
-    /// @throws MalformedBytes when no user can have it
+    /// @throws MalformedBytes if the name is not allowed
     public static void checkName(String name) {
         if (name.isEmpty() || name.length() > NAME_LENGTH_MAX || name.chars().anyMatch(letter -> letter <= ' ')) {
             throw new MalformedBytes("Usernames can't contain spaces or null characters, and have 1 to "
@@ -54,16 +54,16 @@ public record User(
         }
     }
 
-    /// A user that may do nothing, as `ACL SETUSER` creates it.
+    /// Returns a user without any permissions, as `ACL SETUSER` creates it.
     public static User blank(String name) {
         return new User(
                 name, false, false, List.of(), List.of(), List.of(), List.of(new CommandRule(false, CommandRule.ALL)));
     }
 
-    /// Parses the words that [#text] prints, and all others of `ACL SETUSER` but passwords in clear text. Takes
-    /// commands that this version does not know, since a node of a later one may have set the user.
+    /// Parses the output of [#text], or any rules of `ACL SETUSER` except plaintext passwords. Accepts unknown
+    /// commands, because a node with a newer release may have set the user.
     ///
-    /// @throws MalformedBytes when a word is not a rule; the message names it
+    /// @throws MalformedBytes if a rule is invalid. The message names the rule
     public static User of(String name, String text) {
         UserEditor editor = new UserEditor(blank(name), null);
         for (String word : text.split(" ", -1)) {
@@ -74,20 +74,20 @@ public record User(
         return editor.user();
     }
 
-    /// Whether the user may use all commands on all keys.
+    /// Returns whether the user may use all commands on all keys.
     public boolean isUnlimited() {
         return commands.equals(List.of(new CommandRule(true, CommandRule.ALL))) && mayUseAllKeys();
     }
 
-    /// Whether everybody may do everything as this user.
+    /// Returns whether any client can log in as this user and do everything.
     public boolean isOpen() {
         return isOn && needsNoPassword && isUnlimited();
     }
 
-    /// Why the user may not carry out `request`; null if it may.
+    /// Returns why the user may not execute `request`, or null if it is allowed.
     ///
-    /// @param command the facts about the command of `request`
-    /// @throws io.murmur.resp.CommandError when the request has fewer keys than it says
+    /// @param command the command table's entry for `request`
+    /// @throws io.murmur.resp.CommandError if the request has fewer keys than it declares
     public @Nullable Refusal refusal(CommandFacts command, Request request) {
         if (!command.isForEveryone() && !mayUse(command)) {
             String shown = command.shownName();
@@ -102,8 +102,9 @@ public record User(
         return keyRefusal(command, request, index -> command.useOfKey(index, request));
     }
 
-    /// Why the user may not raise the fences of the keys of `request`; null if it may. A fence locks out writers, so
-    /// even a fenced read needs the right to write.
+    /// Returns why the user may not raise the fences of the keys of `request`, or null if it is allowed. A fence is
+    /// the highest fencing token that a key has seen. Raising it locks out writers, so even a fenced read needs
+    /// write permission.
     public @Nullable Refusal fenceRefusal(CommandFacts command, Request request) {
         return keyRefusal(command, request, _ -> KeyPositions.Use.WRITE);
     }
@@ -144,8 +145,8 @@ public record User(
         return channels.contains(ANY);
     }
 
-    /// Whether the user may use a channel. A pattern must equal one of its rules, since it may match more than a rule
-    /// that matches it.
+    /// Returns whether the user may use a channel or a channel pattern. A pattern must equal one of the user's
+    /// rules, because a pattern that merely matches a rule could cover more channels than that rule.
     public boolean mayUseChannel(byte[] channel, boolean isPattern) {
         return mayUseAllChannels()
                 || channels.stream()
@@ -171,12 +172,12 @@ public record User(
         return false;
     }
 
-    /// Whether the key rules allow everything.
+    /// Returns whether the user may read and write all keys.
     public boolean mayUseAllKeys() {
         return !keys.isEmpty() && keys.getFirst().isAll();
     }
 
-    /// Whether the key rules let this user read a key.
+    /// Returns whether the key rules allow reading `key`.
     public boolean mayRead(byte[] key) {
         return mayUse(key, KeyPositions.Use.READ);
     }
@@ -190,7 +191,7 @@ public record User(
         return false;
     }
 
-    /// The words that make this user, as `ACL LIST` shows them behind the name.
+    /// Returns the rules that define this user, as `ACL LIST` shows them after the name.
     public String text() {
         StringJoiner words = new StringJoiner(" ").add(isOn ? "on" : "off");
         if (needsNoPassword) {
@@ -209,17 +210,17 @@ public record User(
         return words.add(commandRules()).toString();
     }
 
-    /// The words about keys.
+    /// Returns the key rules as text.
     public String keyRules() {
         return joined(keys);
     }
 
-    /// The words about channels.
+    /// Returns the channel rules as text.
     public String channelRules() {
         return joined(channels.stream().map(pattern -> "&" + pattern).toList());
     }
 
-    /// The words about commands.
+    /// Returns the command rules as text.
     public String commandRules() {
         return joined(commands);
     }

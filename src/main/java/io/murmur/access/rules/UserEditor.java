@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Changes a user word by word, as `ACL SETUSER` does. Not thread-safe.
+/// Applies the rules of `ACL SETUSER` to a user, one word at a time. Not thread-safe.
 public final class UserEditor {
 
     private static final String ALLOWED = "on, off, nopass, resetpass, >password, <password, #hash, !hash, ~pattern,"
@@ -23,8 +23,7 @@ public final class UserEditor {
     private final List<String> channels;
     private final List<CommandRule> commands;
 
-    /// @param table knows the commands and categories that rules may name; null to take those of other
-    ///     versions, too
+    /// @param table the commands and categories that rules may name, or null to also accept those of other releases
     public UserEditor(User start, @Nullable CommandTable table) {
         this.table = table;
         this.name = start.name();
@@ -40,14 +39,14 @@ public final class UserEditor {
         return new User(name, isOn, needsNoPassword, passwords, keys, channels, commands);
     }
 
-    /// The salted hashes of the passwords so far.
+    /// Returns the salted hashes of the user's current passwords.
     public List<String> passwords() {
         return List.copyOf(passwords);
     }
 
-    /// Applies one word. Passwords must be salted hashes.
+    /// Applies one rule. Passwords must already be replaced by salted hashes.
     ///
-    /// @throws MalformedBytes when it is not a rule
+    /// @throws MalformedBytes if the rule is invalid
     public void apply(String word) {
         if (word.chars().anyMatch(letter -> letter <= ' ' || letter == 0x7F)) {
             throw fault(word, "it contains a space or a control character");
@@ -80,7 +79,7 @@ public final class UserEditor {
             case "nocommands" -> addCommand(word, false, CommandRule.ALL);
             case "reset" -> reset();
             case "sanitize-payload", "skip-sanitize-payload", "clearselectors" -> {
-                // Redis prints and takes them; here they have nothing to change.
+                // Redis prints and accepts these rules. They have no effect in Murmur.
             }
             default -> throw fault(word, "allowed are " + ALLOWED);
         }
@@ -149,8 +148,8 @@ public final class UserEditor {
         }
     }
 
-    /// A rule takes the place of earlier ones that it makes void, so the text stays short however often a user is
-    /// changed.
+    /// Adds a command rule and removes the earlier rules that it overrides. This keeps the text short, however
+    /// often the user is changed.
     private void addCommand(String word, boolean allows, String command) {
         CommandRule rule = CommandRule.of(allows, command);
         String reason = command.isEmpty() ? "it names no command" : table == null ? null : rule.fault(table);

@@ -7,14 +7,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
-/// The newest change of a user.
+/// The latest change of a user.
 ///
-/// @param text what [User#text] returned; null if the user was deleted
-/// @param millis wall time of the change
-/// @param node the node that made it
+/// @param text the result of [User#text], or null if the user was deleted
+/// @param millis the wall-clock time of the change
+/// @param node the node that made the change
 public record UserRecord(@Nullable String text, long millis, NodeId node) {
 
-    /// Of two changes the later one holds. Two at the same time never tie, so that all nodes keep the same one.
+    /// Orders changes by time, so that the later change wins. Ties are broken deterministically, so that all nodes
+    /// keep the same change.
     private static final Comparator<UserRecord> BY_AGE = Comparator.comparingLong(UserRecord::millis)
             .thenComparing(UserRecord::node)
             .thenComparing(UserRecord::text, Comparator.nullsLast(Comparator.naturalOrder()));

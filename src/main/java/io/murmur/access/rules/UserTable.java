@@ -9,14 +9,14 @@ import java.util.TreeMap;
 
 /// The users that commands have set or deleted, by name. Immutable.
 ///
-/// All nodes hold the same table once they have merged theirs: of two changes of a user the newest stays.
-/// Merging is commutative, associative and idempotent. A deleted user keeps its record, or a node that was away
-/// would bring it back.
+/// Merging two tables keeps the newest change of each user. It is commutative, associative and idempotent, so all
+/// nodes converge on the same table. A deleted user keeps a record (a tombstone), because a node that missed the
+/// deletion would otherwise bring the user back.
 public final class UserTable {
 
     public static final UserTable EMPTY = new UserTable(new TreeMap<>());
 
-    /// The largest size of [#encoded]; a change beyond it is refused.
+    /// The maximum size of [#encoded]. A change that would exceed it is rejected.
     public static final int BYTES_MAX = 200 * 1024;
 
     private final SortedMap<String, UserRecord> records;
@@ -25,33 +25,33 @@ public final class UserTable {
         this.records = Collections.unmodifiableSortedMap(records);
     }
 
-    /// The records by name, those of deleted users included.
+    /// Returns the records by name, including those of deleted users.
     public SortedMap<String, UserRecord> records() {
         return records;
     }
 
-    /// This table with one more change.
+    /// Returns this table with one more change merged in.
     public UserTable with(String name, UserRecord change) {
         SortedMap<String, UserRecord> changed = new TreeMap<>(records);
         changed.merge(name, change, UserRecord::newest);
         return new UserTable(changed);
     }
 
-    /// The newest changes of both tables. Returns this object if `other` has no newer one.
+    /// Returns a table with the newest change of each user. Returns this object if `other` has no newer change.
     public UserTable merge(UserTable other) {
         SortedMap<String, UserRecord> merged = new TreeMap<>(records);
         other.records.forEach((name, change) -> merged.merge(name, change, UserRecord::newest));
         return merged.equals(records) ? this : new UserTable(merged);
     }
 
-    /// The changes that `other` lacks, or has in another version.
+    /// Returns the records that `other` lacks or has in a different version.
     public UserTable beyond(UserTable other) {
         SortedMap<String, UserRecord> missing = new TreeMap<>(records);
         missing.entrySet().removeAll(other.records.entrySet());
         return new UserTable(missing);
     }
 
-    /// The binary form, the same for equal tables.
+    /// Returns the binary form, which is equal for equal tables.
     public byte[] encoded() {
         BytesWriter out = new BytesWriter(1024).varint(records.size());
         records.forEach((name, change) -> {
@@ -61,9 +61,9 @@ public final class UserTable {
         return out.toByteArray();
     }
 
-    /// Decodes what [#encoded] returned. Leaves the reader behind it.
+    /// Decodes the result of [#encoded], and leaves the reader after it.
     ///
-    /// @throws io.murmur.bytes.MalformedBytes when the bytes are not valid
+    /// @throws io.murmur.bytes.MalformedBytes if the bytes are not valid
     public static UserTable readFrom(BytesReader in) {
         SortedMap<String, UserRecord> records = new TreeMap<>();
         for (int left = in.count(in.remaining()); left > 0; left--) {

@@ -1,11 +1,11 @@
-/// Users: who may use which commands on which keys, and the table of users that all nodes share.
+/// The permission rules, which say what commands and keys a user may use, and the table of users that all nodes
+/// share.
 ///
-/// A [User] is made of the words that `ACL SETUSER` of Redis takes, and answers what it may do. A [UserTable]
-/// holds the newest change of each user; merging two tables in any order gives the same one. Entry class:
-/// [User].
+/// [User] is the entry point. It is built from the rules of Redis's `ACL SETUSER`, and decides whether a request is
+/// allowed. A [UserTable] holds the newest change of each user. Merging tables in any order gives the same result.
 ///
-/// Passwords come here as salted hashes only. `io.murmur.access` makes and checks them, and holds the users of a
-/// running node.
+/// This package sees passwords only as salted hashes. `io.murmur.access` creates and checks the hashes, and holds the
+/// users of a running node.
 @NullMarked
 package io.murmur.access.rules;
 
