@@ -21,28 +21,30 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Publish and subscribe at one node: knows the topics of all reachable nodes, and passes each message to those that
-/// have subscribers for it. Thread-safe; no method blocks or calls a connection. Callers must not change the arrays
-/// that they pass.
+/// The publish/subscribe broker of one node. It knows the topics of all reachable nodes, and forwards each message to
+/// the nodes that have subscribers for it.
+///
+/// Thread-safe. No method blocks or calls into a connection. Callers must not change the arrays that they pass.
 public final class Broker {
 
     private static final Logger LOG = LoggerFactory.getLogger(Broker.class);
 
-    /// With so much waiting for one node or event loop, publishers are refused.
+    /// The backlog for one node or event loop above which publishers are rejected.
     private static final long BACKLOG_BYTES_SOFT = 16L << 20;
-    /// With so much, messages that cannot be refused are dropped.
+    /// The backlog above which messages are dropped. It limits messages that cannot be rejected, such as keyspace
+    /// events.
     private static final long BACKLOG_BYTES_HARD = 48L << 20;
 
-    /// What a broker needs of its node.
+    /// The services that the broker needs from its node.
     public interface Host {
 
-        /// Sends a frame, which may be lost, late, or come twice. Called on the loop of the broker.
+        /// Sends a frame, which may be lost, delayed or duplicated. Called on the broker's loop.
         void send(NodeId to, BrokerFrame frame);
 
-        /// What the last process has stored.
+        /// Returns the setting that was stored before this process started.
         EventSetting stored();
 
-        /// Stores a setting durably, after those of earlier calls.
+        /// Stores a setting durably. Settings are stored in the order of the calls.
         CompletableFuture<?> store(EventSetting setting);
     }
 
@@ -61,8 +63,8 @@ public final class Broker {
     private boolean isFlushDue;
     private boolean isTickDue;
 
-    /// @param boot tells this process from others of its node
-    /// @param loop sends the frames
+    /// @param boot the id that distinguishes this process from other processes of the same node
+    /// @param loop the event loop that sends the frames
     public Broker(BrokerSettings settings, long boot, Loop loop, Host host) {
         this.settings = settings;
         this.boot = boot;
@@ -75,7 +77,7 @@ public final class Broker {
         return statistics;
     }
 
-    /// A subscriber without subscriptions. Called on the event loop of its connection.
+    /// Creates a subscriber without subscriptions. Must be called on the event loop of its connection.
     public synchronized Subscriber subscriber(Subscriber.Outlet outlet) {
         FanOut fanOut =
                 fanOuts.computeIfAbsent(outlet.loop(), its -> new FanOut(its, settings.unreadBytesMax(), statistics));
@@ -84,9 +86,11 @@ public final class Broker {
         return subscriber;
     }
 
-    /// Counts `by` more subscribers for each topic, and completes when all reachable nodes know.
+    /// Changes the subscriber count of each topic by `by`. The result completes when all reachable nodes know the
+    /// new counts.
     ///
-    /// @param here queues the change at its event loop; no message comes between that and the new counts
+    /// @param here queues the change on the subscriber's event loop. It runs under the broker's lock, so no message
+    ///     can come between it and the new counts
     synchronized CompletionStage<?> change(List<Topic> topics, int by, Supplier<CompletableFuture<?>> here) {
         long bytes = subscriptionBytes
                 + by * topics.stream().mapToLong(Topic::weight).sum();
@@ -107,7 +111,8 @@ public final class Broker {
     /// Publishes a message on all reachable nodes.
     ///
     /// @return the number of receivers, once the message is in their mailboxes
-    /// @throws RejectedExecutionException when too many messages are on their way; nobody gets this one then
+    /// @throws RejectedExecutionException if too many messages are in flight. The message is then not delivered at
+    ///     all
     public synchronized CompletionStage<Long> publish(Topic channel, byte[] payload) {
         List<RemoteBroker> targets = remotesWith(remote -> remote.wants(channel));
         List<Topic> here = counts.matching(channel);
@@ -130,7 +135,8 @@ public final class Broker {
         return receivers;
     }
 
-    /// Counts now if the topics of that node are known, since a subscriber may leave as soon as it has the message.
+    /// Returns the number of receivers at another node, once that node has acknowledged the message. If its topics
+    /// are already known, they are counted now, because a subscriber may leave as soon as it has the message.
     private static CompletionStage<Long> receiversAt(RemoteBroker remote, Topic channel) {
         boolean isKnown = remote.isListed();
         long known = remote.counts().receivers(channel);
@@ -139,7 +145,7 @@ public final class Broker {
                         !hasArrived ? 0 : isKnown ? known : remote.counts().receivers(channel));
     }
 
-    /// Passes a message to the subscribers of this node only.
+    /// Delivers a message only to the subscribers of this node.
     public synchronized void deliverHere(byte[] channel, byte[] payload, boolean isSharded) {
         Topic topic = Topic.channel(channel, isSharded);
         deliver(counts.matching(topic), topic, payload);
@@ -159,7 +165,7 @@ public final class Broker {
         }
     }
 
-    /// Completes when all messages so far are in the mailboxes of this node.
+    /// Returns a future that completes when all earlier messages are in the mailboxes of this node.
     private CompletableFuture<?> delivered() {
         return CompletableFuture.allOf(fanOuts.values().stream()
                 .map(fanOut -> fanOut.inOrder(() -> {}))
@@ -181,18 +187,21 @@ public final class Broker {
         flushSoon();
     }
 
-    /// How many subscribers of all reachable nodes would get a message, those of patterns included.
+    /// Returns the number of subscribers on all reachable nodes that would receive a message, including pattern
+    /// subscribers.
     public synchronized long receivers(byte[] channel, boolean isSharded) {
         Topic topic = Topic.channel(channel, isSharded);
         return tables(true).stream().mapToLong(table -> table.receivers(topic)).sum();
     }
 
-    /// How many subscribers a topic has at this node, or at all reachable ones.
+    /// Returns the number of subscribers of a topic on this node, or on all reachable nodes if `everywhere` is
+    /// true.
     public synchronized long subscribers(Topic topic, boolean everywhere) {
         return tables(everywhere).stream().mapToLong(table -> table.of(topic)).sum();
     }
 
-    /// The topics of a kind that have subscribers at this node, or at any reachable one.
+    /// Returns the topics of a kind that have subscribers on this node, or on any reachable node if `everywhere` is
+    /// true.
     public synchronized List<Topic> topics(Topic.Kind kind, boolean everywhere) {
         return tables(everywhere).stream()
                 .flatMap(table -> table.topics().stream())
@@ -201,12 +210,12 @@ public final class Broker {
                 .toList();
     }
 
-    /// How many topics of a kind have subscribers at this node.
+    /// Returns the number of topics of a kind that have subscribers on this node.
     public synchronized int topicsHere(Topic.Kind kind) {
         return counts.size(kind);
     }
 
-    /// Completes when nodes that have just become reachable have told their topics.
+    /// Returns a future that completes when all nodes that have just become reachable have sent their topics.
     public synchronized CompletionStage<?> informed() {
         return acknowledgedBy(remotesWith(remote -> !remote.isListed()));
     }
@@ -217,21 +226,21 @@ public final class Broker {
         return tables;
     }
 
-    /// The keyspace events that are published.
+    /// Returns the classes of keyspace events that are published.
     public EventClasses events() {
         EventSetting set = eventSetting;
         return set.version() == 0 ? settings.events() : set.classes();
     }
 
-    /// Whether keyspace events of a class are published. Takes no lock.
+    /// Returns whether keyspace events of a class are published. Takes no lock.
     ///
     /// @param kind the letter of the class in `notify-keyspace-events`
     public boolean wantsEvents(char kind) {
         return events().publishes(kind);
     }
 
-    /// Sets the keyspace events of the cluster. Completes when this node has stored them and all reachable ones know
-    /// them.
+    /// Sets the keyspace events of the whole cluster. The result completes when this node has stored the setting
+    /// and all reachable nodes know it.
     public synchronized CompletionStage<?> setEvents(EventClasses classes, long wallMillis) {
         CompletableFuture<?> stored =
                 learn(new EventSetting(Math.max(wallMillis, eventSetting.version() + 1), classes));
@@ -247,12 +256,12 @@ public final class Broker {
         return host.store(setting);
     }
 
-    /// Passes a keyspace event to the subscribers of this node only, if its class is published.
+    /// Delivers a keyspace event only to the subscribers of this node, if its class is enabled.
     public void keyEventHere(char kind, String event, Key key) {
         events().announce(kind, event, key, (channel, payload) -> deliverHere(channel, payload, false));
     }
 
-    /// Passes a keyspace event to the subscribers of all reachable nodes, if its class is published.
+    /// Delivers a keyspace event to the subscribers of all reachable nodes, if its class is enabled.
     public void keyEvent(char kind, String event, Key key) {
         events().announce(kind, event, key, this::deliverEverywhere);
     }
@@ -263,7 +272,8 @@ public final class Broker {
         forward(remotesWith(remote -> remote.wants(channel)), channel, payload);
     }
 
-    /// Tells which process of another node membership has heard last, and whether it is reachable.
+    /// Updates the broker's view of another node: the id of its latest process, and whether membership finds it
+    /// reachable.
     public synchronized void see(NodeId node, long itsBoot, boolean isReachable) {
         RemoteBroker remote = remotes.get(node);
         if (remote == null || remote.boot() != itsBoot) {
@@ -286,23 +296,23 @@ public final class Broker {
         return stream;
     }
 
-    /// Sends a message of another service through the stream to a node. It is dropped if that node is unreachable or
-    /// far behind. The node must support `Feature.TRACKING`.
+    /// Sends a message of another service through the stream to a node. The message is dropped if that node is
+    /// unreachable or far behind. The node must support `Feature.TRACKING`.
     public synchronized void relay(NodeId to, byte[] message) {
         RemoteBroker remote = remotes.get(to);
-        // The other half is for publishers.
+        // Use at most half of the backlog, and leave the other half for publishers.
         if (remote != null && remote.backlogBytes() <= BACKLOG_BYTES_SOFT / 2) {
             remote.send(new Update.Relayed(Value.ofOwned(message)).encode());
             flushSoon();
         }
     }
 
-    /// Sets the receiver of what other nodes [#relay]. It is called without the lock of the broker.
+    /// Sets the receiver of the messages that other nodes [#relay]. It is called without the broker's lock.
     public void whenRelayed(BiConsumer<NodeId, byte[]> receiver) {
         relayReceiver = receiver;
     }
 
-    /// Takes what the broker of another node has sent.
+    /// Handles a frame from the broker of another node.
     public void receive(NodeId from, BrokerFrame frame) {
         List<Value> relayed = new ArrayList<>();
         receive(from, frame, relayed::add);
@@ -356,7 +366,7 @@ public final class Broker {
                 asked.stream().map(remote -> remote.acknowledged(0)).toArray(CompletableFuture<?>[]::new));
     }
 
-    /// All that comes until the loop gets to it leaves in one frame for each node.
+    /// Schedules a flush. All updates that are queued before it runs are sent together.
     private void flushSoon() {
         if (!isFlushDue && !remotes.isEmpty()) {
             isFlushDue = true;

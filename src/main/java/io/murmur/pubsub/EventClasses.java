@@ -6,21 +6,21 @@ import io.murmur.machine.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BiConsumer;
 
-/// The keyspace events that are published: the letters of `notify-keyspace-events`.
+/// The classes of keyspace events that are published, as set by the letters of `notify-keyspace-events`.
 ///
-/// @param bits one for each letter; stored, and sent to other nodes
+/// @param bits one bit for each letter. The bits are stored and sent to other nodes, so their order must not change
 public record EventClasses(int bits) {
 
     public static final EventClasses NONE = new EventClasses(0);
 
-    /// What `A` stands for.
+    /// The classes that the letter `A` stands for.
     private static final String USUAL = "g$lshzxetd";
     private static final String LETTERS = USUAL + "nKEm";
     private static final int CHANNELS = bitOf('K') | bitOf('E');
 
-    /// Parses the letters.
+    /// Parses the letters of `notify-keyspace-events`.
     ///
-    /// @throws MalformedBytes when one of them is not known
+    /// @throws MalformedBytes if a letter is unknown
     public static EventClasses parse(String text) {
         int bits = 0;
         for (int i = 0; i < text.length(); i++) {
@@ -42,17 +42,17 @@ public record EventClasses(int bits) {
         return (bits & bitOf(letter)) != 0;
     }
 
-    /// Whether events go to any channel.
+    /// Returns whether keyspace or keyevent channels are enabled.
     public boolean publishesAny() {
         return (bits & CHANNELS) != 0;
     }
 
-    /// Whether events of this class go to any channel.
+    /// Returns whether events of this class are published on any channel.
     boolean publishes(char kind) {
         return publishesAny() && has(kind);
     }
 
-    /// The letters as `CONFIG GET` shows them.
+    /// Returns the letters as `CONFIG GET` shows them.
     public String text() {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < LETTERS.length(); i++) {
@@ -63,7 +63,7 @@ public record EventClasses(int bits) {
         return text.toString().replace(USUAL, "A");
     }
 
-    /// Gives `messages` the channel and payload of each message for an event.
+    /// Passes the channel and the payload of each message for an event to `messages`.
     void announce(char kind, String event, Key key, BiConsumer<byte[], byte[]> messages) {
         if (!publishes(kind)) {
             return;

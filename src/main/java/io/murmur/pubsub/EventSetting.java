@@ -4,9 +4,10 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 
-/// What `CONFIG SET notify-keyspace-events` has set for the cluster. The latest setting wins.
+/// The cluster-wide value that `CONFIG SET notify-keyspace-events` has set. The latest setting wins.
 ///
-/// @param version the time of the command in milliseconds, and higher than any that its node knew; 0 if there was none
+/// @param version the time of the command in milliseconds, raised above every version that its node knew. 0 if the
+///     value was never set
 public record EventSetting(long version, EventClasses classes) {
 
     public static final EventSetting UNSET = new EventSetting(0, EventClasses.NONE);

@@ -17,23 +17,25 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Brings messages to the subscribers of one event loop, in slices of time between which the loop does its other work.
+/// Delivers messages to the subscribers of one event loop. It works in time slices, so that the loop can do its other
+/// work in between.
 ///
-/// Messages and changes of subscriptions pass one queue, which any thread may add to. All else runs on the loop. A
-/// message is first put into the mailboxes of its subscribers, which is cheap. Then the mailboxes are written to their
-/// sockets in turn, so that a subscriber gets all that has come meanwhile with one system call.
+/// Messages and subscription changes go through one queue, to which any thread may add. Everything else runs on the
+/// loop. A message is first put into the [Mailbox] of each subscriber, which is cheap. The mailboxes are then written
+/// to their sockets in turn, so that one system call sends all messages that have accumulated for a subscriber.
 ///
-/// A slice lasts half as long as the other work took, between 0.05 and 5 ms. Channels with up to 64 subscribers do not
-/// wait for larger channels.
+/// A slice lasts half as long as the loop's other work took, between 0.05 and 5 ms. Topics with up to 64 subscribers
+/// have a separate write queue, so that they do not wait for larger topics.
 final class FanOut {
 
-    /// A slice is half as long as the other work before it, within these bounds.
+    /// The bounds on the length of a slice, which is half the time of the loop's preceding work.
     private static final long SLICE_NANOS_MIN = 50_000;
     private static final long SLICE_NANOS_MAX = 5_000_000;
-    /// Mailboxes filled in one step. Subscribers of topics with no more than these have a line of their own.
+    /// The number of mailboxes that one step fills. It is also the largest number of subscribers of a small topic.
     private static final int FEW = 64;
-    /// After so many places in mailboxes or bytes of messages, the queue waits until all sockets of a line had their
-    /// turn. That slows publishers down to the speed of this node, and never to that of a subscriber.
+    /// The limits of one round, in mailbox entries and in message bytes. At either limit, no more messages are
+    /// taken until all waiting sockets have had their turn. This slows publishers to the speed of this node, but
+    /// never to that of a slow subscriber.
     private static final int ROUND_PLACES = 256 << 10;
     private static final int ROUND_BYTES = 256 << 10;
 
@@ -44,12 +46,12 @@ final class FanOut {
     private final AtomicLong backlogBytes = new AtomicLong();
     private final AtomicBoolean isScheduled = new AtomicBoolean();
     private final Set<Topic> overrun = ConcurrentHashMap.newKeySet();
-    /// Each subscriber with the line of its last message.
+    /// All subscribers, each with the write queue that its last message used.
     private final Map<Subscriber, Line> all = new HashMap<>();
     private final Map<Topic, Set<Subscriber>> subscribers = new HashMap<>();
     private final Line ofSmallTopics = new Line();
     private final Line ofLargeTopics = new Line();
-    /// Subscribers that the current task of the queue has not come to, and what it does with each.
+    /// The subscribers that the current task has not reached yet. [#visit] is the action to apply to each.
     private Iterator<Subscriber> rest = Collections.emptyIterator();
     private Consumer<Subscriber> visit = _ -> {};
     private @Nullable Push delivering;
@@ -81,8 +83,8 @@ final class FanOut {
         });
     }
 
-    /// Disconnects the subscribers of a topic in place of a message, so that they know that they missed it. Thread-
-    /// safe.
+    /// Drops a message and disconnects the subscribers of its topic, so that they know that they missed it.
+    /// Thread-safe.
     void drop(Topic topic) {
         statistics.dropped().increment();
         if (overrun.add(topic)) {
@@ -101,7 +103,7 @@ final class FanOut {
         return CompletableFuture.runAsync(action, this::enqueue);
     }
 
-    /// The memory of the queued messages. Thread-safe.
+    /// Returns the memory of the queued messages. Thread-safe.
     long backlogBytes() {
         return backlogBytes.get();
     }
@@ -116,13 +118,13 @@ final class FanOut {
         visit = action;
     }
 
-    /// Must run [#inOrder].
+    /// Adds subscriptions. Must be called from an [#inOrder] action.
     void join(Subscriber subscriber, List<Topic> topics) {
         topics.forEach(topic ->
                 subscribers.computeIfAbsent(topic, _ -> new LinkedHashSet<>(2)).add(subscriber));
     }
 
-    /// Must run [#inOrder].
+    /// Removes subscriptions. Must be called from an [#inOrder] action.
     void leave(Subscriber subscriber, List<Topic> topics) {
         for (Topic topic : topics) {
             Set<Subscriber> known = subscribers.get(topic);
@@ -145,7 +147,7 @@ final class FanOut {
         schedule();
     }
 
-    /// The mailboxes take `bytes` more, or less if negative.
+    /// Adds `bytes`, which may be negative, to the memory used by the mailboxes.
     void account(long bytes) {
         unreadBytes += bytes;
         statistics.unreadBytes().add(bytes);
@@ -185,7 +187,7 @@ final class FanOut {
         return !ofSmallTopics.due.isEmpty() || !ofLargeTopics.due.isEmpty();
     }
 
-    /// Does one step, and returns whether there was one to do.
+    /// Does one step of filling mailboxes. Returns false if there was nothing to do, or a limit was reached.
     private boolean fillMailboxes() {
         if (!rest.hasNext()) {
             boolean hasRoom = ofSmallTopics.hasRoom() && ofLargeTopics.hasRoom() && unreadBytes <= unreadBytesMax;
@@ -202,7 +204,7 @@ final class FanOut {
             }
         }
         if (!rest.hasNext()) {
-            // Lets go of the message, which may be large.
+            // Drop the reference to the message, which may be large.
             visit = _ -> {};
             if (delivering != null) {
                 delivering.delivered();
@@ -221,7 +223,8 @@ final class FanOut {
                         + slowest.mailbox().bytes() + " bytes");
     }
 
-    /// Subscribers that wait for their sockets to be written, and what was put into their mailboxes in this round.
+    /// The subscribers that wait for their sockets to be written, and the totals added to their mailboxes in this
+    /// round.
     private static final class Line {
         private final SequencedSet<Subscriber> due = new LinkedHashSet<>();
         private long places;
@@ -231,7 +234,7 @@ final class FanOut {
             due.add(subscriber);
         }
 
-        /// Counts a message. One that finds the line empty begins a round.
+        /// Counts a message. Starts a new round if no subscriber is waiting.
         void count(int receivers, long weight) {
             places = receivers + (due.isEmpty() ? 0 : places);
             bytes = weight + (due.isEmpty() ? 0 : bytes);

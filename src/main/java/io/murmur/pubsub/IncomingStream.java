@@ -9,16 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The receiving end of an [OutgoingStream], and the subscriptions that it has told. Not thread-safe.
+/// The receiving end of an [OutgoingStream]. It also holds the subscriber counts that the sender has reported. Not
+/// thread-safe.
 final class IncomingStream {
 
-    /// More than the largest value that a node can be set to take.
+    /// The maximum size of an update, which is above the largest configurable value size.
     private static final int UPDATE_BYTES_MAX = 513 << 20;
 
     private final long boot;
     private final long number;
     private final TopicCounts counts = new TopicCounts();
-    /// The parts of an update whose end has not come yet.
+    /// The received parts of an incomplete update.
     private final List<ByteSlice> begun = new ArrayList<>();
     private int begunBytes;
     private boolean isListed;
@@ -26,7 +27,7 @@ final class IncomingStream {
     private long updates;
     private long applied;
 
-    /// @param boot of the sender's process
+    /// @param boot the id of the sender's process
     IncomingStream(long boot, long number) {
         this.boot = boot;
         this.number = number;
@@ -40,14 +41,14 @@ final class IncomingStream {
         return counts;
     }
 
-    /// Whether [#counts] has all topics of the sender.
+    /// Returns whether [#counts] has all topics of the sender.
     boolean isListed() {
         return isListed;
     }
 
-    /// Takes a segment if it is the next one.
+    /// Processes a segment if it is the next one in the sequence, and ignores it otherwise.
     ///
-    /// @throws MalformedBytes when it is not valid
+    /// @throws MalformedBytes if the segment is not valid
     void take(
             long sequence,
             Value segment,
@@ -79,12 +80,12 @@ final class IncomingStream {
         }
     }
 
-    /// How many updates have arrived.
+    /// Returns the number of updates that have arrived.
     long updates() {
         return updates;
     }
 
-    /// The first `count` updates have taken effect.
+    /// Records that the first `count` updates have taken effect.
     void applied(long count) {
         applied = Math.max(applied, count);
     }

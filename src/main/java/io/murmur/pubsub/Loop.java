@@ -8,20 +8,20 @@ import java.util.concurrent.TimeUnit;
 @FunctionalInterface
 public interface Loop {
 
-    /// Runs `task` later. Even without a delay the sockets of the loop have their turn first.
+    /// Runs `task` later. Even with no delay, the loop serves its sockets first.
     void schedule(Runnable task, long delayMillis);
 
-    /// The loop of Netty behind `executor`. Two of the same executor are equal.
+    /// Wraps a Netty event loop. Two wrappers of the same executor are equal.
     static Loop of(ScheduledExecutorService executor) {
         record OfExecutor(ScheduledExecutorService executor) implements Loop {
             @Override
             public void schedule(Runnable task, long delayMillis) {
                 try {
-                    // The loop logs the exception of an executed task. That of a scheduled one would vanish in its
-                    // future.
+                    // Pass the task to `execute`, whose exceptions the loop logs. The exception of a scheduled task
+                    // would be hidden in its future.
                     var _ = executor.schedule(() -> executor.execute(task), delayMillis, TimeUnit.MILLISECONDS);
                 } catch (RejectedExecutionException _) {
-                    // The node stops, and the connections of this loop are closed.
+                    // The node is stopping, and the connections of this loop are closed.
                 }
             }
         }

@@ -8,23 +8,24 @@ import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// The pushes that wait for one connection, in order. Used on its event loop only.
+/// The queue of pushes (messages and confirmations) that wait to be written to one connection. Used only on the
+/// connection's event loop.
 public final class Mailbox {
 
-    /// A queue that was longer is replaced when it is empty, since it would never shrink.
+    /// A queue that grew beyond this length is replaced once it is empty, because an `ArrayDeque` never shrinks.
     private static final int SHORT = 64;
 
     private final LongConsumer memory;
     private ArrayDeque<Push> ready = new ArrayDeque<>(2);
-    /// Messages that must follow confirmations which are still to come; null if none are.
+    /// The messages that must wait for pending confirmations, or null if no confirmations are pending.
     private @Nullable List<Push> held;
-    /// How much of the first push is written.
+    /// The number of bytes of the first push that are already written.
     private int offset;
     private long written;
     private long bytes;
     private boolean wasLong;
 
-    /// @param memory is told each change of the memory in use
+    /// @param memory receives each change of the memory in use, in bytes
     Mailbox(LongConsumer memory) {
         this.memory = memory;
     }
@@ -39,12 +40,12 @@ public final class Mailbox {
         }
     }
 
-    /// Keeps further messages back until [#confirm].
+    /// Holds back further messages until [#confirm] is called.
     void hold() {
         held = new ArrayList<>();
     }
 
-    /// Adds confirmations, then the messages that were kept back.
+    /// Adds confirmations, followed by the messages that were held back.
     void confirm(List<Push> confirmations) {
         List<Push> later = held;
         held = null;
@@ -54,27 +55,29 @@ public final class Mailbox {
         }
     }
 
-    /// The memory of its pushes, as if none were shared.
+    /// Returns the memory of the queued pushes, counted as if none were shared.
     public long bytes() {
         return bytes;
     }
 
-    /// How many pushes were written whole.
+    /// Returns the number of pushes that were written completely.
     public long written() {
         return written;
     }
 
-    /// Whether a push is written in part, so that nothing else may be written before its rest.
+    /// Returns whether a push is partly written. Nothing else may then be written to the connection before the rest
+    /// of it.
     public boolean isInPush() {
         return offset > 0;
     }
 
-    /// What [#written] will be after all pushes that are ready now.
+    /// Returns the value that [#written] will have after all currently ready pushes are written.
     public long end() {
         return written + ready.size();
     }
 
-    /// Writes pushes until [#written] is `until`, or `bytesMax` are written. That may be in the middle of one.
+    /// Writes pushes until [#written] reaches `until` or `bytesMax` bytes are written. May stop in the middle of a
+    /// push.
     public void writeTo(ByteSink sink, RespVersion protocol, long until, int bytesMax) {
         wasLong |= ready.size() > SHORT;
         int room = bytesMax;

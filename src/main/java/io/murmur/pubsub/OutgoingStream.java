@@ -7,16 +7,17 @@ import java.util.ArrayDeque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Updates on their way to one node. They are cut into numbered segments, which are kept until they have arrived, and
-/// sent again from the first missing one (go-back-N). Not thread-safe.
+/// A reliable stream of [Update]s to one node. The updates are split into numbered segments. A segment is kept until
+/// it is acknowledged, and resending starts at the first missing segment (go-back-N). Not thread-safe.
 ///
-/// A segment is a row of pieces: the bytes of an update or a part of them, then whether the update ends there.
+/// A segment is a sequence of pieces. Each piece has all or part of an update, followed by a flag that says whether
+/// the update ends there.
 final class OutgoingStream {
 
     private static final int SEGMENT_BYTES = 32 << 10;
-    /// Segments under way. More would delay the replication that shares the connection.
+    /// The maximum number of segments in flight. More would delay the replication that shares the connection.
     private static final int WINDOW = 16;
-    /// Estimated memory of a waiting update without its bytes.
+    /// The estimated memory overhead of a queued update.
     private static final int WEIGHT = 32;
 
     /// A part of the stream.
@@ -25,7 +26,7 @@ final class OutgoingStream {
     private final long number;
     private final ArrayDeque<byte[]> waiting = new ArrayDeque<>();
     private final ArrayDeque<Segment> underWay = new ArrayDeque<>();
-    /// How much of the first waiting update is in segments.
+    /// The number of bytes of the first queued update that are already in segments.
     private int offset;
     private long waitingBytes;
     private long segments;
@@ -50,17 +51,17 @@ final class OutgoingStream {
         return waitingBytes;
     }
 
-    /// How many updates were added.
+    /// Returns the number of updates that were added.
     long updates() {
         return updates;
     }
 
-    /// How many updates have taken effect at the receiver.
+    /// Returns the number of updates that have taken effect at the receiver.
     long applied() {
         return applied;
     }
 
-    /// The next segment to send; null if nothing waits or the window is full.
+    /// Returns the next segment to send, or null if nothing is queued or the window is full.
     @Nullable
     Segment next() {
         if (waiting.isEmpty() || underWay.size() >= WINDOW) {
@@ -82,12 +83,12 @@ final class OutgoingStream {
         return segment;
     }
 
-    /// The segments that were sent and are not known to have arrived.
+    /// Returns the segments that were sent and are not acknowledged yet.
     List<Segment> underWay() {
         return List.copyOf(underWay);
     }
 
-    /// Takes a receipt, and returns whether it shows progress.
+    /// Processes a receipt, and returns whether it shows progress.
     boolean acknowledge(BrokerFrame.Receipt receipt) {
         if (receipt.stream() != number) {
             return false;

@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 /// An encoded message or confirmation, shared by all subscribers of one event loop that have not read it yet.
 final class Push {
 
-    /// Estimated memory without the bytes.
+    /// The estimated memory overhead of a push.
     private static final int WEIGHT = 48;
-    /// Estimated memory of a place in the queue of a subscriber.
+    /// The estimated memory of one entry in a subscriber's mailbox.
     private static final int PLACE = 8;
 
-    /// Shorter ones stay in the heap.
+    /// The minimum size of a push that is moved off the heap.
     private static final int OUTSIDE_BYTES_MIN = 4 << 10;
 
     private final int length;
@@ -24,13 +24,13 @@ final class Push {
     private @Nullable Arena outside;
     private int holders;
 
-    /// @param bytes an array of RESP. A push of RESP3 differs from it in the first byte only
+    /// @param bytes an encoded RESP array. A RESP3 push differs from it only in the first byte
     Push(byte[] bytes) {
         this.length = bytes.length;
         this.bytes = ByteBuffer.wrap(bytes);
     }
 
-    /// The bytes of a message of `channel` for the subscribers of `topic`.
+    /// Encodes a message on `channel` for the subscribers of `topic`.
     static byte[] encode(Topic topic, Topic channel, byte[] payload) {
         Reply word = topic.kind().word("message");
         Reply name = Reply.bulk(channel.name().bytes());
@@ -49,8 +49,9 @@ final class Push {
         sink.put(bytes.limit(offset + count).position(offset));
     }
 
-    /// All its subscribers have it in their mailboxes. A large one leaves the heap: while it waits for slow ones it
-    /// would be copied by each collection, and then fill the old generation, whose collection stops the node.
+    /// Called when the push is in the mailboxes of all its subscribers. Moves a large push off the heap. While it
+    /// waits for slow subscribers, each young collection would otherwise copy it. It would then fill the old
+    /// generation, whose collection pauses the node.
     @SuppressWarnings("MustBeClosedChecker") // The last release closes the arena.
     void delivered() {
         if (holders > 0 && length >= OUTSIDE_BYTES_MIN) {
@@ -64,12 +65,12 @@ final class Push {
         return WEIGHT + (long) length;
     }
 
-    /// One more subscriber holds it. Returns the memory that this takes.
+    /// Adds a reference from a mailbox. Returns the additional memory in use.
     long retain() {
         return PLACE + (holders++ == 0 ? weight() : 0);
     }
 
-    /// One subscriber less holds it. Returns the memory that this frees.
+    /// Removes a reference from a mailbox. Returns the memory that is freed.
     long release() {
         if (--holders == 0 && outside != null) {
             outside.close();

@@ -9,19 +9,27 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The broker of one process of another node: a stream in each direction, and who waits for it. Not thread-safe.
+/// This node's view of the broker in one process of another node. It has a stream in each direction, and the futures
+/// that wait for acknowledgments. Not thread-safe.
 ///
-/// Unreachable -> Open: membership reaches the process; a new stream begins with all subscriptions of this node.
-/// Open -> Mute: the stream makes no progress, as with a version that has no broker; the process is only asked
-/// for receipts. Mute -> Open: a frame of it arrives. Any -> Unreachable: membership says so. When a stream ends,
-/// what it holds is dropped and nobody waits for it any more.
+/// State changes:
+///
+/// - Unreachable -> Open: membership reports the process as reachable. A new stream begins with all subscriptions of
+///   this node.
+/// - Open -> Mute: the stream makes no progress, for example because the peer's release has no broker. The process is
+///   then only asked for receipts.
+/// - Mute -> Open: a frame arrives from the process.
+/// - Any state -> Unreachable: membership reports the process as unreachable.
+///
+/// When the outgoing stream ends, its contents are dropped and its futures complete with false.
 final class RemoteBroker {
 
     static final long TICK_MILLIS = 100;
-    /// Ticks without progress until a process counts as mute, if it has never sent a frame.
+    /// The number of ticks without progress after which a process that has never sent a frame counts as mute.
     private static final int FIRST_PATIENCE = 15;
     private static final int PATIENCE = 50;
-    /// One tick may come right after a segment was sent.
+    /// The number of ticks between resends. It is more than one, because a tick may come right after a segment was
+    /// sent.
     private static final int RESEND_TICKS = 2;
 
     private record Waiter(long updates, int messages, CompletableFuture<Boolean> done) {}
@@ -39,8 +47,8 @@ final class RemoteBroker {
     private boolean owesReceipt;
     private int idleTicks;
 
-    /// @param streams begins a stream with the state of this node
-    /// @param dropped counts the messages of streams that end
+    /// @param streams creates a stream that begins with the current state of this node
+    /// @param dropped counts the messages that are lost when a stream ends
     RemoteBroker(
             long ownBoot, long boot, Consumer<BrokerFrame> link, Supplier<OutgoingStream> streams, LongAdder dropped) {
         this.ownBoot = ownBoot;
@@ -82,7 +90,7 @@ final class RemoteBroker {
         return outgoing != null;
     }
 
-    /// Whether [#counts] has all topics of that node.
+    /// Returns whether [#counts] has all topics of the other node.
     boolean isListed() {
         return incoming.isListed();
     }
@@ -91,12 +99,12 @@ final class RemoteBroker {
         return incoming.counts();
     }
 
-    /// Whether that node may have a subscriber for the messages of `channel`.
+    /// Returns whether the other node may have a subscriber for `channel`.
     boolean wants(Topic channel) {
         return isOpen() && (!isListed() || counts().receivers(channel) > 0);
     }
 
-    /// Estimated memory of what waits for that node.
+    /// Returns the estimated memory of the updates and futures that wait for the other node.
     long backlogBytes() {
         return outgoing == null ? 0 : outgoing.waitingBytes() + 64L * waiters.size();
     }
@@ -107,10 +115,10 @@ final class RemoteBroker {
         }
     }
 
-    /// Completes with true when all that was sent has taken effect there and the topics of that node are known here, or
-    /// with false when the stream ends.
+    /// Returns a future that completes with true once all sent updates have taken effect at the other node and its
+    /// topics are known here. It completes with false if the stream ends first.
     ///
-    /// @param messages how many are dropped in that case
+    /// @param messages the number of messages to count as dropped in that case
     CompletableFuture<Boolean> acknowledged(int messages) {
         if (outgoing == null) {
             return CompletableFuture.completedFuture(false);
@@ -121,7 +129,8 @@ final class RemoteBroker {
         return waiter.done();
     }
 
-    /// Takes a frame of the process, and returns the stream that it has continued; null if there is none.
+    /// Processes a frame from the other node. Returns the incoming stream that the frame belongs to, or null if it
+    /// belongs to no current stream.
     @Nullable
     IncomingStream take(
             BrokerFrame frame,
@@ -160,7 +169,7 @@ final class RemoteBroker {
         owesReceipt = true;
     }
 
-    /// Sends what may be sent now.
+    /// Sends as many segments as the window allows, and a receipt if one is owed.
     void flush() {
         OutgoingStream stream = outgoing;
         if (stream != null) {
@@ -173,7 +182,7 @@ final class RemoteBroker {
         }
     }
 
-    /// Whether an answer of the process is outstanding.
+    /// Returns whether a reply from the other node is outstanding.
     boolean needsTicks() {
         return isReachable && (outgoing == null || !isListed() || outgoing.applied() < outgoing.updates());
     }

@@ -13,15 +13,15 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/// The subscriptions of one connection. Used on its event loop only, unless a method says otherwise.
+/// The subscriptions of one connection. Used only on the connection's event loop, unless a method says otherwise.
 public final class Subscriber {
 
-    /// The connection of a subscriber. Called on its event loop.
+    /// The connection of a subscriber. Its methods are called on its event loop.
     public interface Outlet {
 
         Loop loop();
 
-        /// Writes from the mailbox, if the socket has room.
+        /// Writes pushes from the mailbox, if the socket is writable.
         void writePushes();
 
         /// Closes the connection at once, and calls [Subscriber#close].
@@ -49,20 +49,21 @@ public final class Subscriber {
         return mailbox;
     }
 
-    /// Its subscriptions of one kind. Thread-safe.
+    /// Returns the number of subscriptions of one kind. Thread-safe.
     public int count(Topic.Kind kind) {
         return counts.getOrDefault(kind, 0);
     }
 
-    /// Whether it has any subscription. Thread-safe.
+    /// Returns whether the connection has any subscription. Thread-safe.
     public boolean isSubscribed() {
         return count(Topic.Kind.CHANNEL) + count(Topic.Kind.PATTERN) + count(Topic.Kind.SHARD_CHANNEL) > 0;
     }
 
-    /// Subscribes. Nothing else may be changed until [#confirm] was called with the result.
+    /// Subscribes to topics. The caller must pass the result to [#confirm] before it makes another change.
     ///
-    /// @return the confirmations, once all reachable nodes know
-    /// @throws RejectedExecutionException when the node has no room for the subscriptions; none is made then
+    /// @return the confirmations, once all reachable nodes know the subscriptions
+    /// @throws RejectedExecutionException if the subscriptions would exceed the node's memory limit. None is made
+    ///     in that case
     public CompletionStage<List<Reply>> subscribe(List<Topic> named) {
         List<Topic> added = named.stream()
                 .distinct()
@@ -85,9 +86,9 @@ public final class Subscriber {
         return known.thenApply(_ -> confirmations);
     }
 
-    /// The opposite of [#subscribe].
+    /// Unsubscribes from topics. The result is used like that of [#subscribe].
     ///
-    /// @param named empty for all of this kind
+    /// @param named the topics, or an empty list for all topics of this kind
     public CompletionStage<List<Reply>> unsubscribe(Topic.Kind kind, List<Topic> named) {
         List<Topic> meant = named.isEmpty()
                 ? topics.stream().filter(topic -> topic.kind() == kind).toList()
@@ -118,8 +119,8 @@ public final class Subscriber {
         return Reply.listing(kind.word(word), name, Reply.number(left));
     }
 
-    /// Puts confirmations into the mailbox: after the last message of a topic that was left, and before the first of a
-    /// new one.
+    /// Puts confirmations into the mailbox. They come after the last message of an unsubscribed topic, and before
+    /// the first message of a new topic.
     public void confirm(List<Reply> confirmations, RespVersion protocol) {
         if (!isClosed) {
             mailbox.confirm(confirmations.stream()
@@ -137,7 +138,7 @@ public final class Subscriber {
         counts.clear();
     }
 
-    /// The connection is gone.
+    /// Releases all state after the connection has closed.
     public void close() {
         isClosed = true;
         reset();
@@ -145,12 +146,12 @@ public final class Subscriber {
         fanOut.remove(this);
     }
 
-    /// Asks for a call of [Outlet#writePushes], in turn with the other subscribers.
+    /// Requests a call of [Outlet#writePushes], in turn with the other subscribers.
     public void wake() {
         fanOut.wake(this);
     }
 
-    /// Runs `action` soon if the subscriber has a topic that is not `allowed`. Thread-safe.
+    /// Runs `action` on the event loop if the subscriber has a topic that is not `allowed`. Thread-safe.
     public void unlessAll(Predicate<Topic> allowed, Runnable action) {
         outlet.loop()
                 .schedule(

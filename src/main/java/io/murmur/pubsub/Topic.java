@@ -3,10 +3,10 @@ package io.murmur.pubsub;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 
-/// What a client can subscribe to.
+/// A channel, a pattern or a shard channel, to which a client can subscribe.
 public record Topic(Kind kind, Value name) {
 
-    /// Each kind has names of its own.
+    /// The kind of a topic. Topics of different kinds are distinct even if their names are equal.
     public enum Kind {
         CHANNEL(""),
         PATTERN("p"),
@@ -18,16 +18,16 @@ public record Topic(Kind kind, Value name) {
             this.prefix = prefix;
         }
 
-        /// The form of `message`, `subscribe` or `unsubscribe` for this kind.
+        /// Returns this kind's variant of `message`, `subscribe` or `unsubscribe`, such as `pmessage`.
         public Reply word(String plain) {
             return Reply.bulk(prefix + plain);
         }
     }
 
-    /// Estimated memory of a subscription without its name.
+    /// The estimated memory of a subscription, without its name.
     private static final int WEIGHT = 250;
 
-    /// A channel. The caller must not change `name` afterwards.
+    /// Returns the topic of a channel. The caller must not change `name` afterwards.
     public static Topic channel(byte[] name, boolean isSharded) {
         return new Topic(isSharded ? Kind.SHARD_CHANNEL : Kind.CHANNEL, Value.ofOwned(name));
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// How many subscribers one node has for each topic. Not thread-safe.
+/// The number of subscribers that one node has for each topic. Not thread-safe.
 final class TopicCounts {
 
     private final Map<Topic, Integer> counts = new LinkedHashMap<>();
@@ -17,7 +17,7 @@ final class TopicCounts {
 
     private final Map<Topic.Kind, Integer> sizes = new EnumMap<>(Topic.Kind.class);
 
-    /// How many topics of a kind have subscribers.
+    /// Returns the number of topics of a kind that have subscribers.
     int size(Topic.Kind kind) {
         return sizes.getOrDefault(kind, 0);
     }
@@ -36,12 +36,13 @@ final class TopicCounts {
         }
     }
 
-    /// All topics that have subscribers.
+    /// Returns all topics that have subscribers.
     Set<Topic> topics() {
         return Collections.unmodifiableSet(counts.keySet());
     }
 
-    /// The topics whose subscribers get the messages of `channel`: the channel itself, then patterns.
+    /// Returns the topics whose subscribers receive the messages of `channel`: first the channel itself, then
+    /// matching patterns.
     List<Topic> matching(Topic channel) {
         List<Topic> found = new ArrayList<>();
         if (counts.containsKey(channel)) {
@@ -57,7 +58,7 @@ final class TopicCounts {
         return found;
     }
 
-    /// How often a message of `channel` is delivered.
+    /// Returns the number of deliveries that a message on `channel` causes.
     long receivers(Topic channel) {
         long sum = 0;
         for (Topic topic : matching(channel)) {

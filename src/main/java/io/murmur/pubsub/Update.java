@@ -6,7 +6,7 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Value;
 
-/// What one broker tells another through its stream.
+/// An item in the stream from one broker to another.
 sealed interface Update {
 
     int SUBSCRIBED = 1;
@@ -15,16 +15,16 @@ sealed interface Update {
     int EVENTS_SET = 4;
     int RELAYED = 5;
 
-    /// The sender has `count` subscribers of a topic now.
+    /// The sender's number of subscribers of a topic has changed to `count`.
     record Subscribed(Topic topic, int count) implements Update {}
 
-    /// The sender has named all topics that it had when the stream began.
+    /// The sender has listed all topics that it had when the stream began.
     record Listed() implements Update {}
 
     /// A message for the subscribers of the receiver.
     record Published(Topic channel, Value payload) implements Update {}
 
-    /// The latest setting that the sender knows.
+    /// The latest keyspace event setting that the sender knows.
     record EventsSet(EventSetting setting) implements Update {}
 
     /// A message of another service, see [Broker#relay].
