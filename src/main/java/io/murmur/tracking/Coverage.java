@@ -8,15 +8,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Knows up to which moment this node has received the changes of all other members. Uses only this node's monotonic
-/// clock. Not thread-safe.
+/// Tracks the time up to which this node has received the changes of all other members. Uses only this node's
+/// monotonic clock. Not thread-safe.
 final class Coverage {
 
     private static final class Source {
-        /// The number of the next message of its feed; null before the first.
+        /// The number of the next message expected from this member, or null before its first message.
         private @Nullable Long expected;
 
-        /// When the last probe that it has answered was sent; null if it has answered none.
+        /// The send time of the last probe that this member has replied to, or null if it has not replied yet.
         private @Nullable Long probedNanos;
     }
 
@@ -31,7 +31,7 @@ final class Coverage {
         return sources.keySet();
     }
 
-    /// Takes a message of a feed, and returns whether earlier ones may be missing.
+    /// Records a message from a member's feed, and returns whether earlier messages may be missing.
     boolean revealsLoss(NodeId from, TrackingMessage.Numbered message, Now now) {
         Source source = sources.get(from);
         if (source == null) {
@@ -39,14 +39,14 @@ final class Coverage {
         }
         boolean isNext = source.expected != null && source.expected == message.number();
         source.expected = message.number() + 1;
-        // An answer from the future was meant for an earlier process.
+        // Ignore a reply with a future time, which was meant for an earlier process of this node.
         if (message instanceof TrackingMessage.Answer answer && now.hasReached(answer.nanos())) {
             source.probedNanos = answer.nanos();
         }
         return !isNext;
     }
 
-    /// Whether every change that was stored before this moment has arrived, or was reported as lost.
+    /// Returns whether every change that was stored before `nanos` has arrived or was reported as lost.
     boolean reaches(long nanos) {
         return sources.values().stream()
                 .allMatch(source -> source.probedNanos != null && source.probedNanos - nanos >= 0);

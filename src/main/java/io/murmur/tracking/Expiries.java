@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/// When leaderless keys expire that were read through this node. No replica stores a change at that moment. Not
-/// thread-safe.
+/// The expiry times of the leaderless keys that were read through this node. They need a timer, because no replica
+/// stores a change when such a key expires. Not thread-safe.
 final class Expiries {
 
-    /// Estimated memory of an entry without its name.
+    /// The estimated memory of an entry, without its name.
     private static final int WEIGHT = 160;
 
     private record Entry(long wallMillis, Value name) {}
@@ -27,7 +27,8 @@ final class Expiries {
         this.bytesMax = bytesMax;
     }
 
-    /// Keeps the earliest time of each name. Clients read the key again then, which adds the next one.
+    /// Adds an expiry time. Only the earliest time of each name is kept: after that invalidation, clients read the
+    /// key again, which adds the next time.
     void add(Value name, long wallMillis) {
         Entry known = byName.get(name);
         if (known == null) {
@@ -42,7 +43,8 @@ final class Expiries {
         byTime.add(entry);
     }
 
-    /// Removes the names whose time has come, and the next ones while the table is too large.
+    /// Removes the names that are due and passes them to `due`. While the table is too large, also removes the
+    /// names that are due next.
     void takeDue(long wallMillis, Consumer<Value> due) {
         while (!byTime.isEmpty() && (byTime.first().wallMillis() <= wallMillis || bytes > bytesMax)) {
             Value name = byTime.removeFirst().name();

@@ -6,13 +6,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 
-/// Sends the changes of this node to the nodes that have asked for them recently. Not thread-safe.
+/// Sends the changes of this node to the nodes that have recently probed it. A *feed* is the numbered sequence of
+/// messages to one such node. Not thread-safe.
 final class Feeds {
 
-    /// A feed ends after so long without a probe.
+    /// The time without a probe after which a feed ends.
     private static final int LIFE_MILLIS = 5_000;
 
-    /// Each feed has its own range of numbers, so its first message looks like a loss to the receiver.
+    /// The size of each feed's range of message numbers. With separate ranges, the receiver treats the start of a
+    /// new feed as a loss.
     private static final long NUMBERS_PER_FEED = 1L << 40;
 
     private static final class Feed {
@@ -28,7 +30,7 @@ final class Feeds {
     private final Tracking.Host host;
     private long lastFirst;
 
-    /// @param boot random for each process
+    /// @param boot a random number that identifies this process
     Feeds(long boot, Tracking.Host host) {
         this.lastFirst = boot;
         this.host = host;
@@ -44,7 +46,9 @@ final class Feeds {
         host.send(from, new TrackingMessage.Answer(feed.next++, probe.nanos()).encode());
     }
 
-    /// @param message creates the message with a given number
+    /// Sends a message to every feed.
+    ///
+    /// @param message creates the message for a given sequence number
     void sendToAll(LongFunction<TrackingMessage.Numbered> message) {
         feeds.forEach((node, feed) -> host.send(node, message.apply(feed.next++).encode()));
     }

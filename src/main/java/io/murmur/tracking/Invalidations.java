@@ -9,20 +9,20 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// The invalidations that wait to be written to one connection. Thread-safe.
 ///
-/// Their order does not matter, and a name waits at most once. If a client reads too slowly, its names are replaced by
-/// one message that invalidates everything.
+/// Their order does not matter, and each key name is queued at most once. If a client reads too slowly, its names are
+/// replaced by one message that invalidates everything.
 public final class Invalidations {
 
-    /// Estimated memory of a waiting name without its bytes. It is less than in the [WatchTable], so all keys of a full
-    /// table have room.
+    /// The estimated memory overhead of a queued name. It is lower than in the [WatchTable], so that all keys of a
+    /// full table fit into the queues.
     private static final int WEIGHT = 56;
 
-    /// A connection may always have so much, however much the others have.
+    /// The memory that a connection may always use, regardless of other connections.
     private static final int OWN_BYTES = 16 << 10;
 
     private static final int NAMES_PER_MESSAGE = 256;
 
-    /// What is sent to the client.
+    /// A message to the client.
     public sealed interface Message {
         /// These keys may have changed.
         record Keys(List<Value> names) implements Message {}
@@ -44,7 +44,7 @@ public final class Invalidations {
     private boolean isClosed;
     private volatile boolean isEmpty = true;
 
-    /// @param allBytes the memory of the names that wait for all connections
+    /// @param allBytes the total memory of the queued names of all connections
     /// @param wake asks the connection to call [#take]
     Invalidations(AtomicLong allBytes, long allBytesMax, Runnable wake) {
         this.allBytes = allBytes;
@@ -88,7 +88,7 @@ public final class Invalidations {
         }
     }
 
-    /// Removes the next message. There must be one.
+    /// Removes and returns the next message. The queue must not be empty.
     public synchronized Message take() {
         Message next;
         if (brokenRedirect != 0) {
@@ -111,13 +111,13 @@ public final class Invalidations {
             account(-WEIGHT - taken.getLast().length());
         }
         if (names.isEmpty()) {
-            // A set that was large would never shrink.
+            // Replace the set, because a large set never shrinks.
             dropNames();
         }
         return new Message.Keys(taken);
     }
 
-    /// The connection is gone.
+    /// Discards the queue after the connection has closed.
     public synchronized void close() {
         isClosed = true;
         isEmpty = true;

@@ -14,17 +14,17 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Tells [Tracking] when leaderless keys change.
+/// Notifies [Tracking] when keys of leaderless namespaces change.
 public final class LeaderlessChanges {
 
     private LeaderlessChanges() {}
 
-    /// The writer under which replicas report an operation.
+    /// Returns the writer id under which replicas report the changes of an operation. See [Tracking#changed].
     public static long writerOf(OperationId operation) {
         return operation.origin() + operation.sequence();
     }
 
-    /// A replica has stored a row, for whatever reason.
+    /// Reports that a replica has stored a row, for any reason.
     public static void stored(RowChange row, Tracking tracking) {
         // Purging a deleted key changes nothing for readers.
         if (tracking.isActive()
@@ -33,7 +33,8 @@ public final class LeaderlessChanges {
         }
     }
 
-    /// 0 unless the client of one operation knows the result: nothing expires, and nothing competes with its values.
+    /// Returns the writer id of the single operation that caused the change, if its client can know the resulting
+    /// value. Returns 0 if a value has an expiry, or if concurrent values compete with the written ones.
     private static long writerOf(RowChange row) {
         OperationId operation = null;
         Set<@Nullable Element> written = new LinkedHashSet<>();
@@ -57,7 +58,8 @@ public final class LeaderlessChanges {
         return operation == null || competes ? 0 : writerOf(operation);
     }
 
-    /// A client of this node has read an object. Call it before the reply is computed.
+    /// Registers the next expiry of an object that a client of this node has read. Must be called before the reply
+    /// is computed.
     public static void read(Key key, StoredObject object, Tracking tracking) {
         if (!tracking.isActive()) {
             return;

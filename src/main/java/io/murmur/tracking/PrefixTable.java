@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// The prefixes of the connections in broadcast mode. Not thread-safe.
+/// The key prefixes that connections in broadcast mode (`BCAST`) are tracking. Not thread-safe.
 final class PrefixTable {
 
-    /// By length, so that a change costs one lookup for each length in use.
+    /// The readers of each prefix, grouped by prefix length. A change costs one lookup for each length in use.
     private final NavigableMap<Integer, Map<Value, Set<Reader>>> byLength = new TreeMap<>();
 
     int size() {

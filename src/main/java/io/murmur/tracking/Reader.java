@@ -7,18 +7,19 @@ import java.util.SequencedSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// One connection from `CLIENT TRACKING ON` until it stops tracking. Thread-safe.
+/// The tracking state of one connection, from `CLIENT TRACKING ON` until it stops tracking. Thread-safe.
 public final class Reader {
 
-    /// A replica that stores an older leaderless write causes an invalidation in spite of `NOLOOP`.
+    /// The number of recent leaderless writes that are remembered for `NOLOOP`. If a replica stores an older write,
+    /// the connection gets an invalidation for it.
     private static final int OWN_WRITES_MAX = 512;
 
-    /// Where the invalidations go.
+    /// The destination of a connection's invalidations.
     ///
-    /// @param own of the connection itself
-    /// @param target the same, or those of the connection that `REDIRECT` names
-    /// @param mayRead whether the user of the connection may read a key
-    /// @param needsReminders see [Reminders]
+    /// @param own the connection's own queue
+    /// @param target the queue of the connection that `REDIRECT` names, or else the same as `own`
+    /// @param mayRead tests whether the connection's user may read a key
+    /// @param needsReminders whether invalidations must be sent twice, see [Reminders]
     public record Outlet(Invalidations own, Invalidations target, Predicate<Value> mayRead, boolean needsReminders) {}
 
     private final Tracking tracking;
@@ -26,12 +27,13 @@ public final class Reader {
     private final SequencedSet<Long> ownWrites = new LinkedHashSet<>();
     private volatile TrackingOptions options;
 
-    /// Null once it has stopped. The table may keep this object for long, and must not keep its connection.
+    /// The destination, or null after tracking has stopped. The [WatchTable] may keep this reader for a long time,
+    /// and must not keep its connection alive.
     private volatile @Nullable Outlet outlet;
 
     private volatile boolean isRedirectBroken;
 
-    /// @param id unique in the cluster
+    /// @param id an id that is unique in the cluster
     Reader(Tracking tracking, long id, TrackingOptions options) {
         this.tracking = tracking;
         this.id = id;
@@ -42,31 +44,32 @@ public final class Reader {
         return options;
     }
 
-    /// Whether an invalidation was dropped because the connection that `REDIRECT` names is closed.
+    /// Returns whether an invalidation was dropped because the connection that `REDIRECT` names is closed.
     public boolean isRedirectBroken() {
         return isRedirectBroken;
     }
 
-    /// Marks the commands of this connection on their way to a leader or proposer; 0 if they need no mark. See
-    /// [Tracking#changed].
+    /// Returns the writer id to attach to this connection's commands for a leader or proposer, or 0 if none is
+    /// needed. See [Tracking#changed].
     public long writer() {
         return options.skipsOwnWrites() && tracking.isSupportedByAll() ? id : 0;
     }
 
-    /// The connection begins a leaderless write, which replicas will report under `writer`.
+    /// Records that the connection begins a leaderless write, which replicas will report under the id `writer`.
     public synchronized void beginWrite(long writer) {
         if (options.skipsOwnWrites() && ownWrites.add(writer) && ownWrites.size() > OWN_WRITES_MAX) {
             ownWrites.removeFirst();
         }
     }
 
-    /// Must be called before a read looks at the keys. [#endRead] must follow.
+    /// Starts watching keys. Must be called before a read accesses them, and must be followed by [#endRead].
     public List<Watch> beginRead(List<Value> names) {
         return tracking.beginRead(
                 isBroadcast() ? names.stream().filter(options::hasPrefixOf).toList() : names);
     }
 
-    /// The reply of a read was written or dropped. Keys that have changed since it began are invalidated now.
+    /// Ends a read after its reply was written or dropped. Invalidates the keys that have changed since the read
+    /// began.
     public void endRead(List<Watch> watches) {
         tracking.endRead(this, watches);
     }
@@ -103,7 +106,9 @@ public final class Reader {
         return ownWrites.contains(writer);
     }
 
-    /// @param name null for all keys
+    /// Queues an invalidation for the client.
+    ///
+    /// @param name the key's name, or null for all keys
     void invalidate(@Nullable Value name) {
         Outlet to = outlet;
         if (to == null || (name != null && isBroadcast() && !to.mayRead().test(name))) {

@@ -5,13 +5,14 @@ import io.murmur.machine.Value;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
-/// Repeats invalidations for clients that store a reply on another thread than the one that handles invalidations.
+/// Sends invalidations a second time, for clients that cache replies and handle invalidations on different threads.
+/// Not thread-safe.
 ///
-/// Such a client can store a reply after its invalidation. It would then keep the old value for ever, because it does
-/// not read the key again. Not thread-safe.
+/// Such a client can cache a reply after it has processed the invalidation. It would then keep the old value forever,
+/// because it does not read the key again.
 final class Reminders {
 
-    /// The client has this long to store a reply.
+    /// The delay of the second invalidation. The client must cache a reply within this time.
     static final int DELAY_MILLIS = 300;
 
     private record Reminder(Reader reader, Value name) {}

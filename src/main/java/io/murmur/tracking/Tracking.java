@@ -18,11 +18,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Client tracking at one node. Thread-safe; no method blocks.
+/// Implements `CLIENT TRACKING` on one node. Thread-safe, and no method blocks.
 ///
-/// As a *source*, the node passes the changes of its replicas to the nodes that probe it ([Feeds]). While it has
-/// tracking clients, it probes all other members, and matches all changes with what its clients have read. It *resets*
-/// its clients, which then drop everything, when a feed has a gap, and once a second while a member does not answer.
+/// The node has two roles:
+///
+/// - As a *source*, it sends the changes of its replicas to the nodes that probe it ([Feeds]).
+/// - While it has tracking clients, it probes all other members, and matches all changes against the keys that its
+///   clients have read.
+///
+/// To *reset* the clients is to make them drop their whole caches. The node does this when a feed has a gap, and once
+/// a second while a member does not reply.
 public final class Tracking {
 
     private static final Logger LOG = LoggerFactory.getLogger(Tracking.class);
@@ -30,31 +35,32 @@ public final class Tracking {
     static final int TICK_MILLIS = 100;
     private static final int TICKS_PER_PROBE = 2;
 
-    /// A change that is older than this has arrived, or the clients were reset after it.
+    /// The bound on staleness. A change that is older than this has either arrived, or the clients were reset after
+    /// it.
     static final int STALE_MILLIS_MAX = 1_000;
 
-    /// How long the first client waits for the other members to answer.
+    /// The maximum time that the first client waits for the other members to reply.
     private static final int START_MILLIS = 500;
 
-    /// Probing goes on for so long after [#prepare], even without a client.
+    /// The time for which probing continues after [#prepare], even without a client.
     private static final int LINGER_MILLIS = 5_000;
 
-    /// What tracking needs of its node. Called under the lock of [Tracking], on any thread.
+    /// The services that tracking needs from its node. Called on any thread, under the lock of [Tracking].
     public interface Host {
         /// Sends a message, which may be lost.
         void send(NodeId to, byte[] message);
 
-        /// Whether all members understand the messages.
+        /// Returns whether all members understand tracking messages.
         boolean isSupportedByAll();
 
-        /// With the wall clock by which keys expire.
+        /// Returns the current time, including the wall clock by which keys expire.
         Now now();
 
-        /// Runs a task later, on a thread that no command keeps busy.
+        /// Runs a task later, on a thread that commands cannot keep busy.
         void schedule(Runnable task, long delayMillis);
     }
 
-    /// The state of the tables, and how often the clients were reset for lack of certainty.
+    /// The sizes of the tables, and the number of resets because changes may have been missed.
     public record Figures(int clients, int keys, long items, int prefixes, long resets) {}
 
     private final long bytesMax;
@@ -69,24 +75,24 @@ public final class Tracking {
     private final Expiries expiries;
     private final AtomicLong waitingBytes = new AtomicLong();
 
-    /// Whether this node probes or has a feed. It ticks exactly then.
+    /// Whether this node probes or has a feed. The timer runs only while this is true.
     private volatile boolean isActive;
 
-    /// Completes when clients may begin; null while this node does not probe.
+    /// The future that completes when clients may begin to track. Null while this node does not probe.
     private @Nullable CompletableFuture<Boolean> started;
 
     private long startNanos;
     private long lingerNanos;
 
-    /// No client caches anything from before this moment.
+    /// The time of the last reset. No client caches anything from before it.
     private long resetNanos;
 
     private long resets;
     private long ticks;
     private long lastReader;
 
-    /// @param bytesMax memory of the keys that clients have read
-    /// @param boot random for each process
+    /// @param bytesMax the memory limit for the keys that clients have read
+    /// @param boot a random number that identifies this process
     public Tracking(long bytesMax, long boot, Host host, Safeguards safeguards) {
         this.bytesMax = bytesMax;
         this.host = host;
@@ -100,7 +106,7 @@ public final class Tracking {
         return new Figures(readers.size(), watches.keys(), watches.items(), prefixes.size(), resets);
     }
 
-    /// Whether changes matter, because some node has tracking clients. Takes no lock.
+    /// Returns whether changes must be reported, because some node has tracking clients. Takes no lock.
     boolean isActive() {
         return isActive;
     }
@@ -113,7 +119,7 @@ public final class Tracking {
         return host.now().wallMillis();
     }
 
-    /// Sets the other members, at the start and for each epoch.
+    /// Sets the other members of the cluster, and resets the clients. Called at startup and for each epoch.
     public synchronized void follow(List<NodeId> others) {
         coverage.follow(others);
         resetUnsure();
@@ -121,9 +127,10 @@ public final class Tracking {
 
     // Changes.
 
-    /// A replica of this node has changed a key. Call it when reads see the change, and before it is acknowledged.
+    /// Reports that a replica of this node has changed a key. Must be called after reads can see the change, and
+    /// before it is acknowledged.
     ///
-    /// @param writer identifies the one connection or operation that caused the change, for `NOLOOP`; 0 if unknown
+    /// @param writer the id of the connection or operation that caused the change, for `NOLOOP`; 0 if unknown
     public void changed(Key key, long writer) {
         if (isActive && key.database() < Key.DATABASES) {
             announce(Value.ofOwned(key.name()), writer);
@@ -135,7 +142,8 @@ public final class Tracking {
         invalidate(name, writer);
     }
 
-    /// A client of this node has read a key that will change at this time although no replica stores anything.
+    /// Schedules an invalidation for a key that a client of this node has read. The key expires at `wallMillis`
+    /// without any replica storing a change.
     synchronized void expires(Key key, long wallMillis) {
         if (isActive) {
             expiries.add(Value.ofOwned(key.name()), wallMillis);
@@ -147,19 +155,19 @@ public final class Tracking {
         expiries.takeDue(wallMillis, name -> announce(name, 0));
     }
 
-    /// A client of this node has flushed a database.
+    /// Reports that a client of this node has flushed a database.
     public synchronized void flushed() {
         feeds.sendToAll(TrackingMessage.Flushed::new);
         reset();
     }
 
-    /// Takes what another node has passed to [Host#send].
+    /// Handles a message that another node has passed to [Host#send].
     public synchronized void receive(NodeId from, byte[] bytes) {
         TrackingMessage message;
         try {
             message = TrackingMessage.decode(bytes);
         } catch (MalformedBytes fault) {
-            // The next message reveals the gap.
+            // Dropping the message is safe, because the next message reveals the gap.
             LOG.warn("Dropped an invalidation from node {}: {}", from, fault.getMessage());
             return;
         }
@@ -192,7 +200,7 @@ public final class Tracking {
     private void invalidateReaders(Value name, long writer) {
         for (Reader reader : watches.end(name)) {
             if (reader.skips(writer)) {
-                // It was not told, so it still relies on hearing of the next change.
+                // The reader got no invalidation, so it must be notified of the next change.
                 watches.endRead(watches.beginRead(name), reader);
             } else {
                 tell(reader, name);
@@ -200,7 +208,8 @@ public final class Tracking {
         }
     }
 
-    /// Invalidates a key that the reader has read, and that is no longer tracked for it.
+    /// Invalidates a key that the reader has read and that is not tracked for it any more. Schedules a reminder if
+    /// the reader needs one.
     private void tell(Reader reader, Value name) {
         reader.invalidate(name);
         if (reader.needsReminders() && safeguards.has(Safeguard.REPEAT_INVALIDATION)) {
@@ -213,7 +222,8 @@ public final class Tracking {
         reset();
     }
 
-    /// Also names each key, because some libraries ignore the message for all keys.
+    /// Invalidates everything for all clients. Also invalidates each tracked key by name, because some libraries
+    /// ignore the message for all keys.
     private void reset() {
         resetNanos = host.now().nanos();
         readers.forEach(reader -> reader.invalidate(null));
@@ -224,15 +234,15 @@ public final class Tracking {
 
     // Clients.
 
-    /// Creates the queue of a connection.
+    /// Creates the invalidation queue of a connection.
     ///
-    /// @param wake asks the connection to write from the queue. Called on any thread; must not block
+    /// @param wake asks the connection to write from the queue. May be called from any thread, and must not block
     public Invalidations invalidations(Runnable wake) {
         return new Invalidations(waitingBytes, bytesMax, wake);
     }
 
-    /// Asks the other members for their changes. Completes when they have answered, or after half a second. A client
-    /// that starts earlier is reset when they do.
+    /// Asks the other members for their changes. The result completes when they have replied, or after half a
+    /// second. A client that starts before their replies is reset when these arrive.
     public synchronized CompletionStage<?> prepare() {
         Now now = host.now();
         lingerNanos = now.nanosAfterMillis(LINGER_MILLIS);
@@ -254,14 +264,14 @@ public final class Tracking {
         if (known != null
                 && !known.isDone()
                 && (coverage.reaches(startNanos) || startNanos - now.nanosAfterMillis(-START_MILLIS) <= 0)) {
-            // Clients continue on another thread, so that none runs under this lock.
+            // Complete the future on another thread, so that no client code runs under this lock.
             host.schedule(() -> known.complete(true), 0);
         }
     }
 
-    /// Begins tracking for a connection, or changes its options.
+    /// Starts tracking for a connection, or changes its options.
     ///
-    /// @param known null if the connection does not track yet
+    /// @param known the connection's reader, or null if it does not track yet
     public synchronized Reader start(@Nullable Reader known, TrackingOptions options, Reader.Outlet outlet) {
         prepare();
         Reader reader = known == null ? new Reader(this, ++lastReader, options) : known;
@@ -272,7 +282,8 @@ public final class Tracking {
         return reader;
     }
 
-    /// The keys of a reader stay in the table until they change or are evicted, or no client is left.
+    /// Stops tracking for a reader. Its keys stay in the table until they change or are evicted, or until no client
+    /// is left.
     synchronized void stop(Reader reader) {
         prefixes.remove(reader);
         reader.set(reader.options(), null);
@@ -343,7 +354,8 @@ public final class Tracking {
         }
     }
 
-    /// A member with an older release gets no probe and gives no answer, so clients are reset once a second.
+    /// Probes all other members. Sends nothing while a member has an older release, so the clients are then reset
+    /// once a second.
     private void probe(Now now) {
         if (host.isSupportedByAll()) {
             byte[] probe = new TrackingMessage.Probe(now.nanos()).encode();

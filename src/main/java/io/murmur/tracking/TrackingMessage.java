@@ -5,26 +5,27 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Value;
 
-/// What the [Tracking] of one node sends to another. Messages may be lost.
+/// A message from the [Tracking] of one node to that of another. Messages may be lost.
 sealed interface TrackingMessage {
     int PROBE = 1;
     int ANSWER = 2;
     int CHANGED = 3;
     int FLUSHED = 4;
 
-    /// Asks for the changes of the next few seconds, and for an [Answer].
+    /// Requests the changes of the next few seconds, and an [Answer].
     ///
-    /// @param nanos the monotonic time of the sender
+    /// @param nanos the sender's monotonic time
     record Probe(long nanos) implements TrackingMessage {}
 
-    /// Part of a feed. Its messages have consecutive numbers, so the receiver notices a loss.
+    /// A message of a feed (see [Feeds]). The messages of a feed have consecutive numbers, so that the receiver
+    /// notices a loss.
     sealed interface Numbered extends TrackingMessage {
         long number();
     }
 
-    /// Follows all changes that were stored before the [Probe] arrived.
+    /// The reply to a [Probe]. It is sent after all changes that were stored before the probe arrived.
     ///
-    /// @param nanos from that probe
+    /// @param nanos the time from that probe
     record Answer(long number, long nanos) implements Numbered {}
 
     /// A key has changed.

@@ -6,20 +6,20 @@ import java.util.List;
 
 /// The options of `CLIENT TRACKING ON`.
 ///
-/// @param redirect the id of the connection that gets the invalidations; 0 for the same one
-/// @param skipsOwnWrites `NOLOOP`
-/// @param prefixes at least one in broadcast mode, none in the others
+/// @param redirect the id of the connection that receives the invalidations, or 0 for the tracking connection itself
+/// @param skipsOwnWrites whether `NOLOOP` was given
+/// @param prefixes the tracked prefixes: at least one in broadcast mode, and none in other modes
 public record TrackingOptions(Mode mode, long redirect, boolean skipsOwnWrites, List<Value> prefixes) {
 
     /// Which keys are tracked.
     public enum Mode {
-        /// All that the connection reads.
+        /// All keys that the connection reads.
         DEFAULT,
-        /// Those that it reads after `CLIENT CACHING YES`.
+        /// The keys that the connection reads right after `CLIENT CACHING YES`.
         OPTIN,
-        /// Those that it reads, except after `CLIENT CACHING NO`.
+        /// The keys that the connection reads, except right after `CLIENT CACHING NO`.
         OPTOUT,
-        /// All with one of its prefixes.
+        /// All keys that begin with one of the connection's prefixes.
         BCAST
     }
 
@@ -27,7 +27,7 @@ public record TrackingOptions(Mode mode, long redirect, boolean skipsOwnWrites, 
         prefixes = List.copyOf(prefixes);
     }
 
-    /// Whether a name begins with a prefix.
+    /// Returns whether `name` begins with `prefix`.
     public static boolean startsWith(Value name, Value prefix) {
         int length = prefix.length();
         return name.length() >= length && Arrays.equals(name.bytes(), 0, length, prefix.bytes(), 0, length);

@@ -4,7 +4,8 @@ import io.murmur.machine.Value;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/// One key from the start of a read until its next change. Guarded by the lock of [Tracking].
+/// The tracking state of one key, from the start of a read until the key's next change. Guarded by the lock of
+/// [Tracking].
 public final class Watch {
 
     final Value name;
@@ -12,10 +13,10 @@ public final class Watch {
     /// The connections that may have cached the key.
     final Set<Reader> readers = new LinkedHashSet<>(2);
 
-    /// Reads whose replies are not written yet.
+    /// The number of reads whose replies are not written yet.
     int openReads;
 
-    /// Whether the key has changed. The watch is then no longer in the table.
+    /// Whether the watch was removed from the [WatchTable], usually because the key has changed.
     boolean hasEnded;
 
     Watch(Value name) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// The keys that clients of this node have read, least recently read first. Not thread-safe.
 final class WatchTable {
 
-    /// Estimated memory of a key without its name and readers.
+    /// The estimated memory of a key, without its name and its readers.
     private static final int KEY_WEIGHT = 220;
 
     private static final int READER_WEIGHT = 56;
@@ -21,7 +21,7 @@ final class WatchTable {
         return watches.size();
     }
 
-    /// The number of pairs of a key and a reader.
+    /// Returns the number of (key, reader) pairs.
     long items() {
         return items;
     }
@@ -30,7 +30,7 @@ final class WatchTable {
         return keyBytes + items * READER_WEIGHT;
     }
 
-    /// The name that was read longest ago. The table must not be empty.
+    /// Returns the least recently read name. The table must not be empty.
     Value oldest() {
         return watches.firstEntry().getKey();
     }
@@ -46,9 +46,9 @@ final class WatchTable {
         return watch;
     }
 
-    /// Ends a read whose watch has not ended.
+    /// Ends a read of a key that is still in the table.
     ///
-    /// @param reader is told of the next change; null for none
+    /// @param reader the reader to notify of the next change, or null
     void endRead(Watch watch, @Nullable Reader reader) {
         watch.openReads--;
         if (reader != null && watch.readers.add(reader)) {
