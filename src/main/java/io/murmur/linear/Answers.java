@@ -7,13 +7,14 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Compares what the engine answers with what a client was told, which may have passed through RESP2: there a map is a
-/// list, and a truth a number. Sets and maps may come in any order.
+/// Compares the engine's reply with the reply that a client received. The client's reply may have passed through
+/// RESP2, which turns a map into a list and a boolean into a number. The elements of sets and maps may be in any
+/// order.
 final class Answers {
 
     private Answers() {}
 
-    /// Whether a client that was told `told` may have got the answer `expected` of the engine.
+    /// Returns whether the reply `told`, which a client received, is equivalent to the engine's reply `expected`.
     static boolean fit(Reply expected, Reply told) {
         return switch (expected) {
             case Reply.Listing(var elements) -> {
@@ -44,7 +45,7 @@ final class Answers {
         return reply instanceof Reply.Null || reply instanceof Reply.NoListing;
     }
 
-    /// The bytes of a text of any kind; null for other replies.
+    /// Returns the bytes of any kind of string reply, or null for other replies.
     static byte @Nullable [] bytesOf(Reply reply) {
         return switch (reply) {
             case Reply.Bulk bulk -> bulk.bytes();
@@ -62,7 +63,7 @@ final class Answers {
         };
     }
 
-    /// The elements of a list, a set or a map; null for other replies.
+    /// Returns the elements of a list, a set or a map, or null for other replies.
     static @Nullable List<Reply> elementsOf(Reply reply) {
         return switch (reply) {
             case Reply.Listing(var elements) -> elements;
@@ -92,7 +93,9 @@ final class Answers {
         return true;
     }
 
-    /// @param width how many elements belong together
+    /// Compares two lists as multisets.
+    ///
+    /// @param width the number of consecutive elements that form one entry: 1 for sets and 2 for maps
     private static boolean fitInAnyOrder(List<Reply> expected, List<Reply> told, int width) {
         if (expected.size() != told.size()) {
             return false;

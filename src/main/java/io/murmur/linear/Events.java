@@ -8,19 +8,22 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
-/// The operations of a group, numbered in the order in which they were sent, and the moments at which they were sent
-/// and answered. Of a request and an answer at the same time the request counts as earlier: so they overlap.
+/// The timeline of a group of operations. Each operation has a request event, and a reply event if it got a reply.
+/// Operations are numbered in the order in which they were sent.
+///
+/// If a request and a reply have the same time, the request counts as earlier, so that the two operations overlap.
 final class Events {
 
-    /// One moment.
+    /// The request or the reply of one operation.
     private record Event(long nanos, int operation, boolean isAnswer) {}
 
     final List<Operation> operations;
-    /// The keys of each operation, by their places in the model.
+    /// The keys of each operation, as their indexes in the [Model].
     final int[][] keys;
-    /// The first unanswered operation with the same commands; the operation's own number for answered ones.
+    /// For an operation without a reply, the first such operation with identical commands. For other operations,
+    /// their own number.
     final int[] twins;
-    /// Whether an answer says that its operation changed nothing.
+    /// For each operation, whether its reply proves that it changed nothing.
     final boolean[] areIdle;
     private final int[] events;
 

@@ -16,12 +16,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/// What the command table says about the commands of a history.
+/// Looks up properties of a history's commands in the command table, such as their keys and whether they write.
 final class Facts {
 
     private static final CommandTable TABLE = readTable();
 
-    /// Commands that are answered with 0 only if they have changed nothing.
+    /// The commands that reply 0 only if they have changed nothing.
     private static final NameTable<Boolean> ZERO_IF_UNCHANGED = new NameTable<>(8);
 
     static {
@@ -40,9 +40,9 @@ final class Facts {
         }
     }
 
-    /// Refuses what the engine cannot run, or what reaches keys that a history does not have.
+    /// Rejects an operation that the engine cannot run, or that accesses another database.
     ///
-    /// @throws IllegalArgumentException with the cause
+    /// @throws IllegalArgumentException with the reason
     static void check(Operation operation, Engine engine) {
         for (Request command : operation.commands()) {
             String name = command.size() == 0 ? "" : command.text(0);
@@ -66,7 +66,7 @@ final class Facts {
         return false;
     }
 
-    /// The keys of all commands, each once.
+    /// Returns the distinct keys of all commands of an operation.
     static Set<Key> keysOf(Operation operation) {
         Set<Key> keys = new LinkedHashSet<>();
         operation.commands().forEach(command -> keys.addAll(keysOf(command)));
@@ -87,7 +87,8 @@ final class Facts {
         return factsOf(command).flags().contains("readonly");
     }
 
-    /// Whether an operation changed nothing, wherever it came in the order: it only reads, or its answer says so.
+    /// Returns whether an operation changed nothing, regardless of its position in the order. That is so if it has
+    /// a reply, and either only reads or has a reply that proves it.
     static boolean changedNothing(Operation operation) {
         if (!(operation.outcome() instanceof Operation.Outcome.Answered(_, var answer))) {
             return false;

@@ -2,7 +2,7 @@ package io.murmur.linear;
 
 import java.util.List;
 
-/// Operations for which there is no order, and the search that found it.
+/// A set of operations that is not linearizable, and the search that proved it.
 record Failure(List<Operation> operations, Search search) {
 
     long nanos() {

@@ -3,30 +3,31 @@ package io.murmur.linear;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
-/// A point of the search at which an operation has been answered, but has no place in the order yet: some operation
-/// must come next.
+/// A choice point on the stack of the [Search]. At this point an operation has received its reply but is not placed
+/// in the order yet, so the search must choose the next operation.
 final class Frame {
 
     static final int NONE = -1;
 
-    /// The event at which the search stands: the answer to `due`.
+    /// The index of the current event, which is the reply to the operation `due`.
     final int event;
     final int due;
     final State state;
-    /// Length of the trail when the search came here.
+    /// The length of the search's undo trail when this frame was created.
     final int trail;
-    /// How many operations have been placed since the last event.
+    /// The number of operations that were chosen at this event before this frame.
     final int burst;
-    /// Which operations were placed, as a sum of random numbers.
+    /// A hash of the set of placed operations: the sum of their random numbers.
     final long placed;
-    /// Keys on which it depends that no order fits from here on.
+    /// The keys that are responsible for the failures from this frame on. The search uses them to backjump.
     final BitSet blame = new BitSet();
-    /// Whether an order was left out because one from an earlier point does as well.
+    /// Whether a choice was skipped because an earlier frame covers an equivalent order. The failure of such a
+    /// frame must not be cached.
     boolean isPartial;
-    /// The operation that was placed from here.
+    /// The operation that was last chosen in this frame.
     int chosen = NONE;
 
-    /// What it tries first.
+    /// The operation that this frame tries first.
     final int favourite;
     private int first;
     private boolean triedDue;
@@ -45,7 +46,7 @@ final class Frame {
         this.placed = placed;
     }
 
-    /// The next operation to try; [#NONE] when there are no more, or when [#needsOthers].
+    /// Returns the next operation to try. Returns [#NONE] if there are no more, or if [#needsOthers] is true.
     int next() {
         if (first != NONE) {
             int next = first;
@@ -59,7 +60,7 @@ final class Frame {
         return others == null || tried == others.length ? NONE : others[tried++];
     }
 
-    /// Whether the operations that might come before the one that is due are still to be found.
+    /// Returns whether the operations that might precede the due operation still have to be computed.
     boolean needsOthers() {
         return others == null;
     }

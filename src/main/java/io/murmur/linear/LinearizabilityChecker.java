@@ -8,34 +8,38 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Checks whether a history is linearizable, beginning with no keys at all. Immutable and thread-safe.
+/// Checks whether a history of operations is linearizable, starting from an empty database. Immutable and
+/// thread-safe.
 ///
-/// Keys that expire are not judged: the verdict is [Verdict.Undecided] if it depends on one.
+/// Expiry is not modeled. The verdict is [Verdict.Undecided] if it depends on a key that expires.
 public final class LinearizabilityChecker {
 
-    /// Enough for a million operations, and some seconds at most for a group that leads nowhere.
+    /// The default budget. It suffices for a million operations, and limits a hopeless search of one group to a few
+    /// seconds.
     public static final long RUNS_MAX = 10_000_000;
 
-    /// Runs for each operation in a first search.
+    /// The budget of the first, quick search, in runs per operation.
     private static final long QUICK_RUNS = 30;
 
     private final long runsMax;
 
-    /// @param runsMax how many operations may be run for one group of keys. One that fits at once is run two to
-    ///     four times
+    /// @param runsMax the maximum number of times that operations are run on the model for one group of keys. An
+    ///     operation that fits at once is run two to four times
     public LinearizabilityChecker(long runsMax) {
         this.runsMax = runsMax;
     }
 
-    /// Judges a history, whose operations may come in any order. Of several mistakes it shows the earliest one.
+    /// Checks a history, whose operations may be in any order. If there are several violations, reports the
+    /// earliest.
     ///
-    /// @throws IllegalArgumentException when the engine cannot run a command
+    /// @throws IllegalArgumentException if the engine cannot run a command
     public Verdict check(List<Operation> history) {
         List<String> undecided = new ArrayList<>();
         Failure earliest = null;
         int others = 0;
         for (List<Operation> group : groupsOf(history)) {
-            // Most histories are right, and their order is found sooner than those of all their parts.
+            // Try a quick search first. Most histories are linearizable, and finding their order is faster than
+            // checking all projections.
             if (new Search(group, Math.min(runsMax, QUICK_RUNS * group.size())).run() == Search.Result.FOUND) {
                 continue;
             }
@@ -66,7 +70,7 @@ public final class LinearizabilityChecker {
                         : "time is not judged, and a key expires by " + Texts.of(expiring));
     }
 
-    /// The operations that may have taken effect, split so that no two groups have a key in common.
+    /// Returns the operations that may have taken effect, split into groups that have no key in common.
     private static Collection<List<Operation>> groupsOf(List<Operation> history) {
         Map<Key, Key> parents = new HashMap<>();
         List<Operation> relevant = new ArrayList<>();

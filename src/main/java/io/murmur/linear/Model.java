@@ -15,11 +15,12 @@ import java.util.Objects;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/// One copy of the keys of a group, on which the engine runs one operation after the other.
+/// The sequential specification: runs operations one at a time with the real [Engine], on a single copy of a group's
+/// keys.
 ///
-/// Time stands still. A key that expires would make an answer depend on the moment at which each command ran, so an
-/// operation that gives a key an end is never run: it is remembered in [#expiring], and no order without it proves
-/// anything.
+/// The model's clock does not advance. With a key that expires, replies would depend on when each command ran. So an
+/// operation that sets an expiry is never applied, and is recorded in [#expiring]. A search that then fails proves
+/// nothing.
 final class Model {
 
     private static final int VALUE_BYTES_MAX = 512 << 20;
@@ -30,14 +31,14 @@ final class Model {
     private @Nullable Operation expiring;
     private long runs;
 
-    /// @param operations all that will run
+    /// @param operations all operations that will be run
     Model(List<Operation> operations) {
         for (Operation operation : operations) {
             Facts.keysOf(operation).forEach(key -> places.putIfAbsent(key, places.size()));
         }
     }
 
-    /// No key exists.
+    /// Returns the initial state, in which no key exists.
     State start() {
         return State.empty(places.size());
     }
@@ -46,19 +47,19 @@ final class Model {
         return Objects.requireNonNull(places.get(key));
     }
 
-    /// How many operations have been run.
+    /// Returns the number of times that an operation was run.
     long runs() {
         return runs;
     }
 
-    /// An operation that was not run, since it gives a key an end.
+    /// Returns an operation that was not applied because it sets an expiry, or null if there was none.
     @Nullable
     Operation expiring() {
         return expiring;
     }
 
-    /// The state after `operation`, `before` itself if nothing changed; null if its client would have got another
-    /// answer.
+    /// Returns the state after `operation`, which is `before` itself if nothing changed. Returns null if the reply
+    /// differs from the one that the client received, or if the operation sets an expiry.
     @Nullable
     State run(State before, Operation operation) {
         runs++;
@@ -69,7 +70,7 @@ final class Model {
             answers.add(ENGINE.run(command, workspace, Client.in(0)));
             ends |= workspace.changes().values().stream().anyMatch(item -> item != null && item.expires());
         }
-        // Within a transaction the moment may already matter to the commands behind.
+        // Within a transaction, an expiry may already affect the replies of later commands.
         boolean isTimeless = !ends || !operation.isTransaction();
         if (isTimeless && !fits(operation, answers)) {
             return null;
@@ -90,7 +91,7 @@ final class Model {
                 || Answers.fit(answer, told);
     }
 
-    /// What the keys of `operation` hold, for people.
+    /// Returns the values of the keys of `operation` as readable text.
     String textOf(State state, Operation operation) {
         StringJoiner text = new StringJoiner(", ");
         for (Key key : Facts.keysOf(operation)) {

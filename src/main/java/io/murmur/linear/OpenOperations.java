@@ -1,7 +1,7 @@
 package io.murmur.linear;
 
-/// The operations that were sent, and have neither been placed in the order nor answered; oldest first. A linked list
-/// in arrays, whose changes can be taken back in reverse order without a search.
+/// The operations that were sent and are not placed in the order yet, oldest first. It is a doubly linked list in
+/// arrays, so that changes can be undone in reverse order in constant time.
 final class OpenOperations {
 
     private final int[] next;
@@ -16,7 +16,7 @@ final class OpenOperations {
         previous[end] = end;
     }
 
-    /// The oldest one; [#end] if there is none.
+    /// Returns the oldest operation, or [#end] if there is none.
     int first() {
         return next[end];
     }
@@ -40,7 +40,7 @@ final class OpenOperations {
         previous[next[operation]] = previous[operation];
     }
 
-    /// Takes back the latest [#remove].
+    /// Undoes the latest [#remove].
     void putBack(int operation) {
         next[previous[operation]] = operation;
         previous[next[operation]] = operation;

@@ -5,25 +5,25 @@ import io.murmur.resp.Request;
 import java.util.Arrays;
 import java.util.List;
 
-/// One operation as its client saw it. All times of a history come from one clock.
+/// One operation as its client saw it. All times of a history must come from the same clock.
 ///
-/// @param commands one command, or those of a transaction
-/// @param isTransaction whether it was a `MULTI`, which is answered with a list
-/// @param sentNanos before the request was sent
+/// @param commands a single command, or the commands of a transaction
+/// @param isTransaction whether the operation is a `MULTI` transaction, whose reply is a list
+/// @param sentNanos a time taken before the request was sent
 public record Operation(String client, List<Request> commands, boolean isTransaction, long sentNanos, Outcome outcome) {
 
-    /// What became of an operation.
+    /// The result of an operation.
     public sealed interface Outcome {
 
-        /// It took effect before the answer came.
+        /// The operation took effect before its reply arrived.
         ///
-        /// @param nanos after the answer had come
+        /// @param nanos a time taken after the reply arrived
         record Answered(long nanos, Reply answer) implements Outcome {}
 
-        /// It may have taken effect at any time after it was sent, or may still do so, or never.
+        /// The outcome is unknown. The operation may take effect at any time after it was sent, or never.
         record Unanswered() implements Outcome {}
 
-        /// It certainly took no effect.
+        /// The operation was certainly not executed.
         record Refused() implements Outcome {}
     }
 
@@ -37,22 +37,22 @@ public record Operation(String client, List<Request> commands, boolean isTransac
         }
     }
 
-    /// A single command.
+    /// Creates an operation of a single command.
     public static Operation single(String client, long sentNanos, Outcome outcome, String... command) {
         return new Operation(client, List.of(Request.of(command)), false, sentNanos, outcome);
     }
 
-    /// A `MULTI` with its commands.
+    /// Creates a `MULTI` transaction.
     public static Operation transaction(String client, long sentNanos, Outcome outcome, Request... commands) {
         return new Operation(client, Arrays.asList(commands), true, sentNanos, outcome);
     }
 
-    /// The same operation with another outcome.
+    /// Returns this operation with another outcome.
     public Operation with(Outcome other) {
         return new Operation(client, commands, isTransaction, sentNanos, other);
     }
 
-    /// When the answer came; the greatest number if none did.
+    /// Returns the time of the reply, or `Long.MAX_VALUE` if there was none.
     public long endNanos() {
         return outcome instanceof Outcome.Answered answered ? answered.nanos() : Long.MAX_VALUE;
     }

@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Looks at a few keys of a large group at a time.
+/// Searches for a violation in the projections of a large group onto a few keys at a time.
 ///
-/// Transactions may link thousands of keys. Whoever has an order for all of them has one for what was done to any few
-/// of them, too: so where there is none for a few keys, which is found soon, there is none at all. The keys taken
-/// together are single ones, and those of each operation.
+/// Transactions may link thousands of keys. A valid order for the whole group is also valid for its commands on any
+/// subset of the keys. So if a small subset has no valid order, which is quick to find out, the whole group has none.
+/// The subsets tried are each single key, and the keys of each operation.
 final class Projections {
 
     private final Map<Key, List<Operation>> byKey = new HashMap<>();
@@ -37,9 +37,9 @@ final class Projections {
         }
     }
 
-    /// What was done to a few keys, if there is no order for it; null if nothing of the kind was found.
+    /// Returns a projection that is not linearizable, or null if none was found.
     ///
-    /// @param runsMax after how many operations that were run it stops looking
+    /// @param runsMax the number of runs of operations after which the search stops
     @Nullable
     Failure find(long runsMax) {
         long runs = 0;
@@ -57,7 +57,8 @@ final class Projections {
         return null;
     }
 
-    /// Empty if one of the keys may have been changed by a command that has other keys, too.
+    /// Returns the operations reduced to their commands on `keys`. Returns an empty list if a command that also has
+    /// other keys may have changed one of `keys`.
     private List<Operation> projectedOn(Set<Key> keys) {
         Set<Operation> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         List<Operation> touching = new ArrayList<>();
@@ -91,7 +92,8 @@ final class Projections {
         return projected;
     }
 
-    /// The answers to the commands of a transaction; empty if they are not known one by one.
+    /// Returns the replies to the commands of a transaction, or an empty list if the individual replies are
+    /// unknown.
     private static List<Reply> answersOf(Operation operation) {
         List<Reply> answers = operation.outcome() instanceof Operation.Outcome.Answered(_, var answer)
                 ? Answers.elementsOf(answer)

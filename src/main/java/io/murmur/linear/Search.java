@@ -13,23 +13,26 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Looks for an order of the operations of one group of keys that gives every client its answer.
+/// Searches for a linearization of one group of operations: an order in which every operation gets the reply that its
+/// client received.
 ///
-/// It walks through the moments at which operations were sent and answered. An operation gets its place in the order as
-/// late as possible: when its answer comes, or when another one needs it before itself (Lowe's just-in-time
-/// linearization). Where nothing fits, the latest choice is taken back. What keeps this from taking for ever:
+/// The search walks through the requests and replies in time order ([Events]). To *place* an operation is to append
+/// it to the order. Each operation is placed as late as possible: when its reply arrives, or when another operation
+/// needs its effect (Lowe's just-in-time linearization). If no operation fits, the search undoes its latest choice.
 ///
-/// - Points (operations placed, state) from which no order was found are remembered, and never tried again.
-/// - A read that fits gets its place at once, and so does whatever else can change nothing: no other place is better.
-/// - A choice that has to do with none of the keys on which everything failed is skipped on the way back, and made
-///   again on the way forward.
-/// - An operation without an answer gets a place only if that makes a difference to the next one.
+/// These optimizations keep the search fast:
+///
+/// - Memoization: a combination of placed operations and state that has failed is never tried again.
+/// - An operation that changes nothing, such as a read, is placed as soon as it fits. No later position is better.
+/// - Backjumping: backtracking skips a choice that involves none of the keys that caused the failure. The same choice
+///   is made again on the way forward.
+/// - An operation without a reply is placed only if it affects the next operation.
 final class Search {
 
     enum Result {
         FOUND,
         NOT_THERE,
-        /// The budget was used up, or a key expires.
+        /// The budget was used up, or the result depends on a key that expires.
         UNDECIDED
     }
 
@@ -37,8 +40,8 @@ final class Search {
     private static final int STATES_MAX = 100;
     private static final int BURST_BITS = 20;
 
-    /// A point of the search. The sum stands for the set of placed operations: two sets have the same one with a
-    /// probability of 2^-64.
+    /// A point of the search, for memoization. `placed` is a hash of the set of placed operations. Two sets collide
+    /// with a probability of 2^-64.
     private record Point(int event, long placed, State state) {}
 
     private final Model model;
@@ -47,13 +50,13 @@ final class Search {
 
     private final List<Frame> frames = new ArrayList<>();
     private final Map<Point, BitSet> failed = new HashMap<>();
-    /// The choices made last, by event and place in the burst.
+    /// The most recent choices, keyed by the event and the position among the choices at that event.
     private final Map<Long, Integer> preferred = new HashMap<>();
     private final boolean[] isPlaced;
     private final long[] marks;
     private final OpenOperations answered;
     private final OpenOperations unanswered;
-    /// What to take back: operations that were sent (2n) or placed (2n + 1).
+    /// The undo trail. The entry 2n means that operation n was sent, and 2n + 1 that it was placed.
     private int[] trail = new int[64];
     private int trailLength;
 
@@ -64,7 +67,7 @@ final class Search {
     private int latest = Frame.NONE;
     private final Set<State> latestStates = new LinkedHashSet<>();
 
-    /// @param runsMax after how many operations that were run it gives up
+    /// @param runsMax the number of runs of operations after which the search stops as undecided
     Search(List<Operation> operations, long runsMax) {
         this.runsMax = runsMax;
         model = new Model(operations);
@@ -86,19 +89,20 @@ final class Search {
         return Result.FOUND;
     }
 
-    /// The operation that was answered when no order was left. Everything sent later has nothing to do with it.
+    /// Returns the operation whose reply is the furthest point that the search reached. Operations sent after that
+    /// reply play no part in the failure.
     Operation latest() {
         return events.operations.get(events.operationAt(latest));
     }
 
-    /// What the keys of [#latest] held when it was tried in vain.
+    /// Returns the values that the keys of [#latest] had in the failed attempts to place it.
     Set<String> latestStates() {
         Set<String> texts = new LinkedHashSet<>();
         latestStates.forEach(found -> texts.add(model.textOf(found, latest())));
         return texts;
     }
 
-    /// The first of `candidates` after which [#latest] would have fitted.
+    /// Returns the first of `candidates` after which [#latest] would have fitted, or null.
     @Nullable
     Operation fitsBehind(List<Operation> candidates) {
         for (Operation candidate : candidates) {
@@ -112,18 +116,18 @@ final class Search {
         return null;
     }
 
-    /// How many operations it has run.
+    /// Returns the number of times that an operation was run.
     long runs() {
         return model.runs();
     }
 
-    /// An operation that makes a key expire, if one kept it from a result.
+    /// Returns an operation that sets an expiry and so prevented a result, or null.
     @Nullable
     Operation expiring() {
         return model.expiring();
     }
 
-    /// Passes events until an operation without a place was answered.
+    /// Advances through the events until it reaches the reply to an operation that is not placed.
     ///
     /// @return false at the end of the history
     private boolean goOn() {
@@ -151,7 +155,7 @@ final class Search {
         trail[trailLength++] = change;
     }
 
-    /// Places an operation that changes nothing if it fits.
+    /// Places the operation if it changes nothing and its reply fits the current state.
     private void placeIfIdle(int operation) {
         if (events.areIdle[operation] && model.run(state, events.operations.get(operation)) != null) {
             place(operation);
@@ -182,9 +186,9 @@ final class Search {
         return ((long) event << BURST_BITS) + burst;
     }
 
-    /// Places one more operation, after it has taken back as many as it must.
+    /// Places one more operation, and backtracks first if necessary.
     ///
-    /// @return false when there is no order, or the budget is used up
+    /// @return false if there is no valid order, or the budget is used up
     private boolean choose() {
         BitSet known = failed.get(pointOf(frames.getLast()));
         if (known != null) {
@@ -249,8 +253,8 @@ final class Search {
         return false;
     }
 
-    /// Whether the operation placed just before `operation` need not have been placed: it was not answered and
-    /// leaves no trace, or it may as well follow the one that is due.
+    /// Returns whether placing the previous operation before `operation` was unnecessary. That is so if the
+    /// previous operation has no reply and leaves no trace, or if it could equally follow the due operation.
     private boolean isPointless(Frame frame, int operation, State next) {
         Frame before = frame.burst == 0 ? null : frames.get(frames.size() - 2);
         if (before == null || frame.trail != before.trail + 1) {
@@ -274,8 +278,8 @@ final class Search {
         }
     }
 
-    /// The operations that may have to come before the one that is due: those that share a key with it, or with
-    /// another one of them. Of equal ones without an answer the oldest stands for all.
+    /// Returns the operations that may have to precede the due operation: those that share a key with it, directly
+    /// or transitively. Of several identical operations without a reply, only the oldest is returned.
     private int[] othersOf(Frame frame) {
         BitSet keys = new BitSet();
         mark(keys, frame.due);
@@ -293,7 +297,7 @@ final class Search {
                 .toArray();
     }
 
-    /// Adds the keys of all operations that share one with `keys`.
+    /// Adds to `keys` the keys of all operations that share a key with it.
     private void reach(OpenOperations open, BitSet keys) {
         for (int operation = open.first(); operation != open.end(); operation = open.after(operation)) {
             if (touches(operation, keys)) {
@@ -316,7 +320,7 @@ final class Search {
         return false;
     }
 
-    /// Remembers that no order leads on from `frame`, the last one, and leaves it.
+    /// Records that no valid order continues from `frame`, which must be the top frame, and pops it.
     private void giveUp(Frame frame, BitSet blame) {
         if (!frame.isPartial && failed.size() < FAILED_MAX) {
             failed.put(pointOf(frame), (BitSet) blame.clone());
@@ -324,7 +328,7 @@ final class Search {
         frames.removeLast();
     }
 
-    /// Returns to the latest choice that has to do with `blame`.
+    /// Backtracks to the latest choice that involves the keys in `blame`.
     private void goBack(BitSet blame) {
         while (!frames.isEmpty()) {
             Frame frame = frames.getLast();
@@ -337,10 +341,10 @@ final class Search {
         }
     }
 
-    /// Takes back all that has happened since `frame`.
+    /// Undoes everything that has happened since `frame` was created.
     ///
-    /// @param blame grows by the keys of all operations that have to do with it
-    /// @return whether the choice that was made there has
+    /// @param blame the keys that caused the failure. The keys of each undone operation that touches them are added
+    /// @return whether the operation chosen in `frame` touches these keys
     private boolean takeBack(Frame frame, BitSet blame) {
         boolean matters = false;
         while (trailLength > frame.trail) {

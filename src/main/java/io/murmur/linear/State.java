@@ -4,8 +4,10 @@ import io.murmur.engine.keyspace.Item;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// What the keys of a group hold. Immutable; a changed one shares all rows but that of the change, since a group may
-/// have thousands of keys and a history a hundred thousand changes.
+/// The values of a group's keys. Immutable.
+///
+/// The values are stored in rows of 32, and a changed state shares all other rows with the original. This matters
+/// because a group may have thousands of keys, and a history may have a hundred thousand changes.
 final class State {
 
     private static final int ROW = 32;
@@ -18,7 +20,7 @@ final class State {
         this.hash = hash;
     }
 
-    /// Nothing under any of `keys` keys.
+    /// Returns a state with `keys` keys, none of which has a value.
     static State empty(int keys) {
         return new State(new Item[(keys + ROW - 1) / ROW][ROW], 0);
     }
@@ -28,7 +30,7 @@ final class State {
         return rows[key / ROW][key % ROW];
     }
 
-    /// This state itself if `item` is there already.
+    /// Returns a state in which `key` has `item`. Returns this state if that is already so.
     State with(int key, @Nullable Item item) {
         Item before = at(key);
         if (before == null ? item == null : before.equals(item)) {

@@ -7,14 +7,14 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 
-/// Finds a few operations that explain why a history is wrong: as few as it takes to fail at the same answer, with the
-/// same values before it, as the whole history does.
+/// Shrinks a history that is not linearizable to a small counterexample. The counterexample fails at the same reply
+/// as the whole history, with the same possible values before that reply.
 ///
-/// It begins with the latest ones, adds earlier ones until that is so, and takes away again what is not needed, in ever
-/// smaller parts.
+/// The algorithm starts with the latest operations, and adds earlier ones until the failure is reproduced. It then
+/// removes unnecessary operations in chunks of decreasing size.
 final class Stretch {
 
-    /// A part whose search takes longer stays.
+    /// The budget for testing one candidate. If it is exceeded, the removed chunk is kept.
     private static final long RUNS_MAX = 500_000;
     private static final long ALL_RUNS_MAX = 1_000_000;
 
@@ -29,7 +29,9 @@ final class Stretch {
         this.possible = search.latestStates();
     }
 
-    /// @param mistakes how many more there are
+    /// Builds the verdict for a failure.
+    ///
+    /// @param mistakes the number of other groups that are not linearizable
     static Verdict.Wrong of(Failure failure, int mistakes) {
         Search search = failure.search();
         Operation last = search.latest();
@@ -61,9 +63,9 @@ final class Stretch {
         return with(kept);
     }
 
-    /// The last operation and `others`, in the order in which they were sent.
+    /// Returns the failing operation and `others`, in the order in which they were sent.
     private List<Operation> with(List<Operation> others) {
-        // By identity: two operations may look alike.
+        // Compare by identity, because two distinct operations may be equal.
         Set<Operation> all = Collections.newSetFromMap(new IdentityHashMap<>());
         all.addAll(others);
         all.add(last);

@@ -5,7 +5,7 @@ import io.murmur.resp.Request;
 import java.util.Locale;
 import java.util.StringJoiner;
 
-/// Commands and answers as `redis-cli` shows them, on one line.
+/// Formats commands and replies on one line, in the style of `redis-cli`.
 final class Texts {
 
     private static final int BYTES_MAX = 60;
@@ -47,7 +47,7 @@ final class Texts {
         return text.toString();
     }
 
-    /// Without quotes if it is one plain word.
+    /// Formats bytes without quotes if they are one plain word, and with quotes otherwise.
     static String word(byte[] bytes) {
         String text = quoted(bytes);
         String inner = text.substring(1, text.length() - 1);

@@ -3,10 +3,10 @@ package io.murmur.linear;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What is known of a history.
+/// The result of checking a history for linearizability.
 public sealed interface Verdict {
 
-    /// There is an order that gives every client its answer.
+    /// The history is linearizable: some order gives every client the reply that it received.
     record Right() implements Verdict {
 
         @Override
@@ -15,14 +15,14 @@ public sealed interface Verdict {
         }
     }
 
-    /// There is no such order.
+    /// The history is not linearizable.
     ///
-    /// @param stretch the fewest operations found that show it, in the order in which they were sent
-    /// @param last the one of them whose answer fits nowhere
-    /// @param possible what the keys of `last` may have held by then
-    /// @param fitting after which `last` would have fitted: often the one that wrote an old value; null if there is
-    ///     none
-    /// @param mistakes number of other groups of keys that are wrong, too
+    /// @param stretch the smallest counterexample found, in the order in which its operations were sent
+    /// @param last the operation whose reply fits no order
+    /// @param possible the values that the keys of `last` could have had at that time
+    /// @param fitting an operation after which `last` would have fitted, or null. It is often the write of a stale
+    ///     value
+    /// @param mistakes the number of other groups of keys that are not linearizable either
     record Wrong(
             List<Operation> stretch,
             Operation last,
@@ -41,9 +41,9 @@ public sealed interface Verdict {
         }
     }
 
-    /// Neither is known.
+    /// The checker could not decide.
     ///
-    /// @param reasons a sentence for each group of keys that was given up
+    /// @param reasons a message for each group of keys that stayed undecided
     record Undecided(List<String> reasons) implements Verdict {
 
         public Undecided {

@@ -2,7 +2,7 @@ package io.murmur.linear;
 
 import java.util.List;
 
-/// Shows operations that fit in no order, as a table.
+/// Formats the counterexample of a [Verdict.Wrong] as a table.
 final class WrongText {
 
     private static final int STATES_MAX = 5;
