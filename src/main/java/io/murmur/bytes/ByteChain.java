@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.zip.CRC32C;
 
-/// Bytes that lie in several arrays, shared and not copied: read, never write. Safe to share between threads.
+/// A sequence of bytes that is spread over several arrays. The arrays are shared without copying, and must not be
+/// changed. Thread-safe.
 public final class ByteChain {
 
     private final List<ByteSlice> links;
@@ -27,7 +28,7 @@ public final class ByteChain {
         return length;
     }
 
-    /// The bytes from `from` on: copied only if they lie in more than one array.
+    /// Returns `size` bytes starting at `from`. They are copied only if they span more than one array.
     public ByteSlice slice(int from, int size) {
         Objects.checkFromIndexSize(from, size, length);
         int start = from;
@@ -54,7 +55,7 @@ public final class ByteChain {
         return ByteSlice.ofOwned(joined);
     }
 
-    /// The checksum of the bytes from `from` on.
+    /// Returns the CRC32C of the bytes from offset `from` to the end.
     public int crc32c(int from) {
         Objects.checkIndex(from, length + 1);
         CRC32C checksum = new CRC32C();

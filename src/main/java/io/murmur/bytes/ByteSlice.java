@@ -5,10 +5,10 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.zip.CRC32C;
 
-/// A part of a byte array, without a copy. The bytes must not be changed. As long as a slice is referenced, the whole
-/// array stays in memory. Thread-safe.
+/// A view of a part of a byte array. The bytes must not be changed. The whole array stays in memory as long as the
+/// slice is referenced. Thread-safe.
 ///
-/// Slices are equal if their bytes are.
+/// Two slices are equal if their bytes are equal.
 public final class ByteSlice {
 
     private final byte[] array;
@@ -21,18 +21,18 @@ public final class ByteSlice {
         this.length = length;
     }
 
-    /// Uses `bytes` without a copy. The caller must not change them afterwards.
+    /// Wraps `bytes` without copying. The caller must not change them afterwards.
     public static ByteSlice ofOwned(byte[] bytes) {
         return new ByteSlice(bytes, 0, bytes.length);
     }
 
-    /// A part of `bytes`, which must not be changed afterwards.
+    /// Wraps a part of `bytes` without copying. The caller must not change them afterwards.
     public static ByteSlice ofOwned(byte[] bytes, int offset, int length) {
         Objects.checkFromIndexSize(offset, length, bytes.length);
         return new ByteSlice(bytes, offset, length);
     }
 
-    /// A part of this slice.
+    /// Returns a view of a part of this slice.
     public ByteSlice slice(int from, int size) {
         Objects.checkFromIndexSize(from, size, length);
         return new ByteSlice(array, offset + from, size);
@@ -54,7 +54,7 @@ public final class ByteSlice {
         target.put(at, array, offset, length);
     }
 
-    /// Appends the bytes without a length.
+    /// Appends the bytes to `out`, without a length prefix.
     public void writeTo(BytesWriter out) {
         out.raw(array, offset, length);
     }

@@ -36,7 +36,7 @@ public final class BytesReader {
         return buffer[position++] & 0xFF;
     }
 
-    /// The next byte, unsigned, without moving on.
+    /// Returns the next byte as an unsigned value, without consuming it.
     public int peek() {
         int next = u8();
         position--;
@@ -64,7 +64,7 @@ public final class BytesReader {
         return value;
     }
 
-    /// A varint in its shortest form. Longer forms are rejected, so that equal values have equal bytes, checksums and
+    /// Reads a varint. Only the shortest encoding is accepted, so that equal values have equal bytes, checksums and
     /// digests.
     public long varint() {
         long value = 0;
@@ -84,7 +84,7 @@ public final class BytesReader {
         throw new MalformedBytes("a number is longer than 64 bits");
     }
 
-    /// A varint between 0 and `max`.
+    /// Reads a varint that must be between 0 and `max`.
     public int count(int max) {
         long value = varint();
         if (value < 0 || value > max) {
@@ -93,7 +93,7 @@ public final class BytesReader {
         return (int) value;
     }
 
-    /// A byte array with its length before it, as a copy.
+    /// Reads a length-prefixed byte array, and returns a copy.
     public byte[] bytes() {
         return raw(count(remaining()));
     }
@@ -105,7 +105,7 @@ public final class BytesReader {
         return copy;
     }
 
-    /// The next bytes without a copy. The underlying array must not be changed while the slice is in use.
+    /// Reads the next bytes without copying. The underlying array must not be changed while the slice is in use.
     public ByteSlice slice(int length) {
         need(length);
         ByteSlice slice = ByteSlice.ofOwned(buffer, position, length);

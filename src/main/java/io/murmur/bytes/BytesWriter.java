@@ -18,21 +18,21 @@ public final class BytesWriter {
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle SHORTS = MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.BIG_ENDIAN);
 
-    /// Shorter arrays are copied at once, which costs less than to keep them apart.
+    /// The minimum length of a shared array. Copying a shorter array costs less than tracking it separately.
     private static final int SHARED_BYTES_MIN = 64 * 1024;
 
-    /// An array that is a part of what was written.
+    /// An array that is part of the output, but was not copied into the buffer.
     ///
-    /// @param at where in the buffer it belongs
+    /// @param at the buffer offset at which the array belongs
     private record Shared(int at, ByteSlice bytes) {}
 
     private byte[] buffer;
-    /// Bytes in the buffer.
+    /// The number of bytes in the buffer, without shared arrays.
     private int size;
     private List<Shared> shared = List.of();
     private int sharedBytes;
 
-    /// @param capacity for what is copied; see [#copiedOf]
+    /// @param capacity the initial size of the buffer. Shared arrays need no space in it; see [#copiedOf]
     public BytesWriter(int capacity) {
         this.buffer = new byte[Math.max(16, capacity)];
     }
@@ -64,7 +64,7 @@ public final class BytesWriter {
         return this;
     }
 
-    /// An unsigned LEB128 number of 1 to 10 bytes; small numbers need one.
+    /// Appends an unsigned LEB128 number, which takes 1 to 10 bytes.
     public BytesWriter varint(long value) {
         ensure(10);
         long rest = value;
@@ -76,7 +76,7 @@ public final class BytesWriter {
         return this;
     }
 
-    /// Bytes without a length.
+    /// Appends bytes without a length prefix.
     public BytesWriter raw(byte[] bytes) {
         return raw(bytes, 0, bytes.length);
     }
@@ -88,18 +88,18 @@ public final class BytesWriter {
         return this;
     }
 
-    /// The length as a varint, then the bytes.
+    /// Appends the length as a varint, and then the bytes.
     public BytesWriter bytes(byte[] bytes) {
         return varint(bytes.length).raw(bytes);
     }
 
-    /// As [#bytes], of an array that nobody changes any more.
+    /// Like [#bytes], but does not copy a long array. The caller must not change the array afterwards.
     public BytesWriter shared(byte[] bytes) {
         varint(bytes.length);
         return bytes.length < SHARED_BYTES_MIN ? raw(bytes) : share(ByteSlice.ofOwned(bytes));
     }
 
-    /// How much room of the buffer [#shared] takes for an array of `length` bytes.
+    /// Returns the number of bytes that [#shared] copies into the buffer for an array of `length` bytes.
     public static int copiedOf(int length) {
         return length < SHARED_BYTES_MIN ? length : 0;
     }
@@ -113,7 +113,7 @@ public final class BytesWriter {
         return this;
     }
 
-    /// Appends all that `other` holds.
+    /// Appends the contents of `other`.
     public BytesWriter append(BytesWriter other) {
         int from = 0;
         for (Shared part : other.shared) {
@@ -141,12 +141,13 @@ public final class BytesWriter {
         return size + sharedBytes;
     }
 
-    /// Bytes that the buffer has room for.
+    /// Returns the current capacity of the buffer.
     public int capacity() {
         return buffer.length;
     }
 
-    /// The internal buffer. Its first [#size] bytes are valid until the next write.
+    /// Returns the internal buffer, after copying any shared arrays into it. Its first [#size] bytes are valid
+    /// until the next write.
     public byte[] buffer() {
         if (!shared.isEmpty()) {
             byte[] whole = toByteArray();
@@ -161,7 +162,7 @@ public final class BytesWriter {
         return toByteArray(0, 0);
     }
 
-    /// All bytes, with so many zeros before and behind them.
+    /// Returns a copy of all bytes, padded with `before` zeros at the start and `behind` zeros at the end.
     public byte[] toByteArray(int before, int behind) {
         if (before == 0 && shared.isEmpty()) {
             return Arrays.copyOf(buffer, size + behind);
@@ -175,12 +176,12 @@ public final class BytesWriter {
         return whole;
     }
 
-    /// All bytes; those of long arrays are not copied.
+    /// Returns all bytes, without copying the shared arrays.
     public ByteChain toChain() {
         return ByteChain.of(links(Arrays.copyOf(buffer, size)));
     }
 
-    /// The checksum of all bytes from `position` on.
+    /// Returns the CRC32C of the bytes from `position` to the end.
     public int crc32c(int position) {
         return shared.isEmpty()
                 ? ByteSlice.ofOwned(buffer, position, size - position).crc32c()
@@ -206,7 +207,7 @@ public final class BytesWriter {
         return this;
     }
 
-    /// Forgets what was written from `position` on, which must not lie within a long array.
+    /// Discards the bytes from `position` on. The position must not be inside a shared array.
     public void cut(int position) {
         int place = position;
         for (int i = 0; i < shared.size(); i++) {

@@ -1,6 +1,7 @@
 package io.murmur.bytes;
 
-/// The slot of a key in Redis Cluster: CRC16/XMODEM modulo 16384, of the hash tag if there is one.
+/// Computes the Redis Cluster slot of a key: CRC16/XMODEM modulo 16384. If the key has a hash tag, only the tag is
+/// hashed.
 ///
 /// Source: Redis Cluster specification, "Key distribution model" and "Hash tags".
 public final class SlotHash {
@@ -12,25 +13,26 @@ public final class SlotHash {
 
     private SlotHash() {}
 
-    /// The slot of `key`. Only the bytes between the first `{` and the next `}` count, unless there are none.
+    /// Returns the slot of `key`. If there are bytes between the first `{` and the next `}`, only these bytes are
+    /// hashed.
     public static int slotOf(byte[] key) {
         int open = indexOf(key, '{', 0);
         int close = tagEnd(key, open);
         return (close < 0 ? crc16(key, 0, key.length) : crc16(key, open + 1, close)) % SLOTS;
     }
 
-    /// Whether a hash tag decides the slot, so that all keys which begin like this one have the same.
+    /// Returns whether `key` contains a hash tag. All keys that begin with `key` then have the same slot.
     public static boolean hasTag(byte[] key) {
         return tagEnd(key, indexOf(key, '{', 0)) >= 0;
     }
 
-    /// Where the tag ends that begins at `open`; -1 if there is none.
+    /// Returns the index of the `}` that closes the tag at `open`, or -1 if there is no tag or it is empty.
     private static int tagEnd(byte[] key, int open) {
         int close = open < 0 ? -1 : indexOf(key, '}', open + 1);
         return close > open + 1 ? close : -1;
     }
 
-    /// CRC16/XMODEM of the bytes from `from` to `to` (exclusive).
+    /// Returns the CRC16/XMODEM of the bytes from `from` to `to` (exclusive).
     static int crc16(byte[] bytes, int from, int to) {
         int crc = 0;
         for (int i = from; i < to; i++) {

@@ -3,17 +3,17 @@ package io.murmur.bytes;
 import java.util.Base64;
 import java.util.zip.CRC32C;
 
-/// Text that a client keeps and gives back without knowing what it says: bytes behind a format number, with a checksum.
-/// The checksum finds accidents, not lies.
+/// The format of an opaque token, which a client receives and later sends back. A token is the Base64 of a format
+/// number, a payload and a checksum. The checksum detects accidental damage, but not forgery.
 ///
-/// @param number of this layout; others are refused
-/// @param name how errors speak of it
-/// @param source the command that returns it
+/// @param number the format number. Tokens with another number are rejected
+/// @param name the name of the token in error messages
+/// @param source the command that returns the token
 public record TokenFormat(int number, String name, String source) {
 
     private static final int CHARACTERS_MAX = 4 * 1024 * 1024;
 
-    /// Begins a token; [#finish] ends it.
+    /// Starts a token. The caller writes the payload and then calls [#finish].
     public BytesWriter begin() {
         return new BytesWriter(256).u8(number);
     }
@@ -23,9 +23,9 @@ public record TokenFormat(int number, String name, String source) {
         return Base64.getUrlEncoder().withoutPadding().encode(token.toByteArray());
     }
 
-    /// What was written between [#begin] and [#finish].
+    /// Decodes a token, and returns a reader for its payload.
     ///
-    /// @throws MalformedBytes when the token is damaged, or of another format
+    /// @throws MalformedBytes if the token is damaged or has another format
     public BytesReader read(byte[] token) {
         byte[] bytes = unwrap(token);
         int end = bytes.length - Integer.BYTES;

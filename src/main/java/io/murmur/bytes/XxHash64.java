@@ -21,7 +21,7 @@ public final class XxHash64 {
 
     private XxHash64() {}
 
-    /// The hash of `length` bytes from `offset`, with `seed`.
+    /// Returns the hash of `length` bytes starting at `offset`.
     public static long hash(byte[] bytes, int offset, int length, long seed) {
         int end = offset + length;
         int position = offset;
