@@ -42,7 +42,7 @@ public record TokenFormat(int number, String name, String source) {
 
     private byte[] unwrap(byte[] token) {
         if (token.length > CHARACTERS_MAX) {
-            throw new MalformedBytes(name + " is longer than any");
+            throw new MalformedBytes(name + " is too long");
         }
         try {
             return Base64.getUrlDecoder().decode(token);

@@ -47,7 +47,7 @@ final class WrongText {
                     .append(')');
         }
         if (wrong.mistakes() > 0) {
-            text.append("\n\nMore is wrong, on keys that have nothing to do with these: ")
+            text.append("\n\nOther groups of keys that are also wrong: ")
                     .append(wrong.mistakes());
         }
         return text.toString();

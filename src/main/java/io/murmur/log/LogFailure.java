@@ -33,7 +33,7 @@ final class LogFailure {
     void check() throws IOException {
         IOException failure = cause.get();
         if (failure != null && safeguards.has(Safeguard.STOP_AFTER_FAILURE)) {
-            throw new IOException("the log takes nothing more: " + failure.getMessage(), failure);
+            throw new IOException("the log accepts no more writes: " + failure.getMessage(), failure);
         }
     }
 }

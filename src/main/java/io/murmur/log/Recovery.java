@@ -89,7 +89,7 @@ final class Recovery {
             found = findNext();
         }
         if (found == Kind.DAMAGED && safeguards.has(Safeguard.REFUSE_DAMAGED_END)) {
-            throw damage(current, damaged, "record " + (last + 1) + " is not as it was written");
+            throw damage(current, damaged, "record " + (last + 1) + " is corrupt");
         }
         if (safeguards.has(Safeguard.HEED_LATER_RECORDS)) {
             refuseTooEarlyEnd(known);

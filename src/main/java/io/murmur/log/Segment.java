@@ -108,10 +108,10 @@ final class Segment {
 
     private static String faultOf(ByteBuffer head, long number, long log) {
         if (head.hasRemaining() || !new Sector().isWhole(head, 0) || head.getLong(MAGIC_AT) != MAGIC) {
-            return "this is no segment of a log, or its first 512 bytes are damaged";
+            return "the file is not a log segment, or its first 512 bytes are damaged";
         }
         if (head.getInt(Integer.BYTES) != FORMAT) {
-            return "a version of Murmur that this one does not know has written it";
+            return "the file was written by an unknown version of Murmur";
         }
         if (head.getLong(LOG_AT) != log) {
             return "the file belongs to another log";

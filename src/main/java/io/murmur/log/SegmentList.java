@@ -88,7 +88,7 @@ final class SegmentList {
         }
         if (in.getInt(Integer.BYTES) != FORMAT) {
             throw new DamagedLog(
-                    disk.pathOf(NAME), 0, "a version of Murmur that this one does not know has written the list");
+                    disk.pathOf(NAME), 0, "the list was written by an unknown version of Murmur");
         }
         Content content =
                 new Content(in.getLong(LOG_AT), in.getLong(FIRST_AT), in.getLong(FIRST_RECORD_AT), in.getLong(LAST_AT));

@@ -219,7 +219,7 @@ final class FanOut {
                 all.keySet(),
                 Comparator.comparingLong(subscriber -> subscriber.mailbox().bytes()));
         slowest.outlet()
-                .cut("subscribers left too many messages unread, and it left most: "
+                .cut("subscribers left too many messages unread, and this one had the most: "
                         + slowest.mailbox().bytes() + " bytes");
     }
 

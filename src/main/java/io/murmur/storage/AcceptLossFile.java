@@ -33,8 +33,8 @@ public final class AcceptLossFile {
     /// Appends a hint about this file to a message that recommends the flag. Returns other messages unchanged.
     public static String addTo(String sentence, Path folder) {
         return sentence.contains(FLAG)
-                ? sentence + (sentence.endsWith(".") ? "" : ".") + " Where a service starts it, create the file "
-                        + folder.resolve(NAME) + " instead of giving " + FLAG + ": it holds for one start."
+                ? sentence + (sentence.endsWith(".") ? "" : ".") + " If a service manager starts the node, create the file "
+                        + folder.resolve(NAME) + " instead of giving " + FLAG + ": it applies to one start."
                 : sentence;
     }
 }

@@ -91,7 +91,7 @@ public final class Backup {
 
     private static @Nullable String objectionTo(Path from, Path to) throws IOException {
         if (!Files.exists(from.resolve(DataDirectory.IDENTITY))) {
-            return from + " is no data directory: it has no identity file. Name the data folder of a node.";
+            return from + " is not a data directory: it has no identity file. Name the data directory of a node.";
         }
         if (Files.exists(from.resolve(MANIFEST))) {
             return from + " is itself a copy. Duplicate it with any tool, or name the data directory of a node.";
@@ -101,7 +101,7 @@ public final class Backup {
             + " Name a directory elsewhere.";
         }
         if (Files.exists(to) && (!Files.isDirectory(to) || !(isEmpty(to) || isBegun(to)))) {
-            return to + " is not empty. Name a folder that does not exist yet, or an empty one.";
+            return to + " is not empty. Name a directory that does not exist yet, or an empty one.";
         }
         return newerReleaseOf(from);
     }

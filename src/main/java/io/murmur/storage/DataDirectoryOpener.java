@@ -40,7 +40,8 @@ final class DataDirectoryOpener {
     static final String INCOMPLETE = "bootstrapping";
 
     private static final String WHAT_TO_DO =
-            ". Start the node with --accept-loss to go on with what is left: it fetches the rest from the others.";
+            ". Start the node with --accept-loss to continue with the remaining data."
+                    + " It then fetches the rest from the other nodes.";
 
     private static final String RESTORE = ". To repair it, " + Remedy.RESTORE + ".";
 

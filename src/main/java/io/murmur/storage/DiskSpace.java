@@ -51,11 +51,11 @@ final class DiskSpace implements AutoCloseable {
             case BEGAN, LASTS ->
                 LOG.warn(
                         "The disk of {} has {} left, no more than murmur.storage.reserve ({} MiB): writes are refused"
-                                + " until there is more, reads go on",
+                                + " until there is more space. Reads continue",
                         folder,
                         usable < 0 ? "an unknown amount of space" : usable / MIB + " MiB",
                         reserveBytes / MIB);
-            case ENDED -> LOG.info("The disk of {} has room again ({} MiB): writes are taken", folder, usable / MIB);
+            case ENDED -> LOG.info("The disk of {} has enough space again ({} MiB): writes are accepted", folder, usable / MIB);
         }
     }
 

@@ -87,7 +87,7 @@ public final class DurableFile {
         private static final long serialVersionUID = 1L;
 
         CorruptFile(Path path) {
-            super("the checksum of " + path + " does not fit its bytes");
+            super("the checksum of " + path + " does not match its content");
         }
     }
 }

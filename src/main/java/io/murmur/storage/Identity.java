@@ -74,7 +74,7 @@ public record Identity(NodeId node, long incarnation, long cleanChain, long chai
         BytesReader in = new BytesReader(bytes);
         for (byte expected : MAGIC) {
             if (in.u8() != expected) {
-                throw new MalformedBytes("the file does not begin like an identity file");
+                throw new MalformedBytes("the identity file has an invalid header");
             }
         }
         int format = in.u16();

@@ -130,7 +130,7 @@ public final class SnapshotStore {
             rows.check();
             if (!there) {
                 throw new StorageFailure("snapshot " + damaged + " of " + persistenceId
-                        + " is damaged, and the journal no longer holds the events behind " + behind
+                        + " is damaged, and the journal no longer holds the events after " + behind
                         + ": " + Remedy.REFILL_OR_RESTORE);
             }
         }

@@ -167,7 +167,7 @@ public final class Certificates {
         loaded = changed;
         OwnKey own = changed.own();
         LOG.info(
-                "New certificates hold for new connections; the own one expires at {}",
+                "New connections use the new certificates. The certificate of this process expires at {}",
                 own == null ? "no time: there is none" : expiryOf(own.chain().stream()));
     }
 
@@ -179,7 +179,7 @@ public final class Certificates {
         flaws(now).stream().filter(flaw -> flaw.effect() == Flaw.Effect.REFUSED).forEach(all::add);
         List<String> errors = new ArrayList<>();
         if (!refused.isEmpty()) {
-            errors.add("new certificates are not used, those from before hold: "
+            errors.add("new certificates are not used, the previous ones stay in use: "
                     + String.join("; ", refused.stream().map(Flaw::sentence).toList()));
         }
         all.stream().skip(refused.size()).map(Flaw::sentence).forEach(errors::add);

@@ -58,12 +58,12 @@ record PemFile(Path path, String text) {
     /// @throws IOException if it cannot be read, with a message for the operator
     static PemFile read(Path path) throws IOException {
         if (Files.isDirectory(path)) {
-            throw new IOException(path + " is a folder; name a file in it");
+            throw new IOException(path + " is a directory; name a file in it");
         }
         try (InputStream in = Files.newInputStream(path)) {
             byte[] bytes = in.readNBytes(BYTES_MAX + 1);
             if (bytes.length > BYTES_MAX) {
-                throw new IOException(path + " is longer than 1 MiB: no file of certificates or a key");
+                throw new IOException(path + " is longer than 1 MiB, so it is not a certificate or key file");
             }
             return new PemFile(path, new String(bytes, StandardCharsets.ISO_8859_1));
         } catch (NoSuchFileException missing) {

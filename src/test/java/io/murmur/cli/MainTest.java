@@ -77,7 +77,7 @@ final class MainTest {
     void backupRefusesFolderThatIsNoDataDirectory(@TempDir Path folder) {
         String target = folder.resolve("copy").toString();
         assertEquals(ExitCode.REFUSED, run("backup", "--data", folder.toString(), "--to", target));
-        assertTrue(err.toString().contains("is no data directory"), err::toString);
+        assertTrue(err.toString().contains("is not a data directory"), err::toString);
     }
 
     @ParameterizedTest

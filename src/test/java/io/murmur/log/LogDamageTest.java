@@ -74,7 +74,7 @@ class LogDamageTest {
     @ValueSource(longs = {1, 2, 3, 4})
     void refusesEmptySegment(long number) throws IOException {
         files.disk.put(segment(number), new byte[0]);
-        assertRefused(segment(number), 0, "this is no segment");
+        assertRefused(segment(number), 0, "the file is not a log segment");
     }
 
     @ParameterizedTest
@@ -130,7 +130,7 @@ class LogDamageTest {
     @ValueSource(ints = {0, 1, 2})
     void refusesLastRecordWithAFlippedBit(int sector) throws IOException {
         flipInLastRecord(sector);
-        assertRefused(segment(3), position(2) + sector * Sector.BYTES, "record 13 is not as it was written");
+        assertRefused(segment(3), position(2) + sector * Sector.BYTES, "record 13 is corrupt");
     }
 
     @Test

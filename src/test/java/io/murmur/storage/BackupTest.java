@@ -110,7 +110,7 @@ class BackupTest {
         whole(Backup.copy(data, backup));
         Opening.Refused refused = dataDirectories.refused(backup);
         assertEquals(Opening.Reason.ROLLED_BACK, refused.reason());
-        assertTrue(refused.sentence().contains("is a backup of node " + identity.node()), refused.sentence());
+        assertTrue(refused.sentence().contains("is a copy of node " + identity.node()), refused.sentence());
         assertTrue(refused.sentence().contains("--accept-loss"), refused.sentence());
         var opened = assertInstanceOf(Opening.Opened.class, dataDirectories.open(backup, true));
         try (DataDirectory dataDirectory = opened.dataDirectory()) {
@@ -180,7 +180,7 @@ class BackupTest {
         int all = whole(Backup.copy(data, folder.resolve("other"))).files() + 1;
         for (int files = 0; files <= all; files++) {
             cutOff(files);
-            assertTrue(refusal(Backup.verify(backup)).contains("making it was cut off"));
+            assertTrue(refusal(Backup.verify(backup)).contains("copying was interrupted"));
             for (boolean acceptLoss : new boolean[] {false, true}) {
                 var refused = assertInstanceOf(Opening.Refused.class, dataDirectories.open(backup, acceptLoss));
                 assertEquals(Opening.Reason.INCOMPLETE_BACKUP, refused.reason(), "with " + files + " files");
@@ -234,14 +234,14 @@ class BackupTest {
 
     @Test
     void refusesUnsuitableFolders() throws Exception {
-        assertTrue(refusal(Backup.copy(folder.resolve("nothing"), backup)).contains("is no data directory"));
-        assertTrue(refusal(Backup.copy(data, data.resolve("backup-of-it"))).contains("lie in each other"));
+        assertTrue(refusal(Backup.copy(folder.resolve("nothing"), backup)).contains("is not a data directory"));
+        assertTrue(refusal(Backup.copy(data, data.resolve("backup-of-it"))).contains("must not contain each other"));
         Files.createDirectories(backup);
         Files.write(backup.resolve("something"), new byte[1]);
         assertTrue(refusal(Backup.copy(data, backup)).contains("is not empty"));
         Path other = folder.resolve("other");
         whole(Backup.copy(data, other));
-        assertTrue(refusal(Backup.copy(other, folder.resolve("third"))).contains("is a backup itself"));
+        assertTrue(refusal(Backup.copy(other, folder.resolve("third"))).contains("is itself a copy"));
     }
 
     @Test
@@ -252,7 +252,7 @@ class BackupTest {
                 .orElseThrow();
         flip(table, 20);
         String sentence = refusal(Backup.copy(data, backup));
-        assertTrue(sentence.contains("cannot be backed up"), sentence);
+        assertTrue(sentence.contains("cannot be copied"), sentence);
         assertTrue(Files.notExists(backup));
     }
 

@@ -62,7 +62,7 @@ class LayoutFileTest {
             DataDirectories.append(dataDirectory, "a", 1).join();
         }
         Files.delete(folder.resolve("layout"));
-        assertTrue(refusal(4).contains("is gone. Restore it from a backup"));
+        assertTrue(refusal(4).contains("is gone. Restore it from a copy"));
     }
 
     @Test

@@ -54,10 +54,10 @@ class RefusalAdviceTest {
     /// The ways out, each with the words that advise it.
     enum Way {
         ACCEPT_LOSS("Start the node with --accept-loss"),
-        MOVE_DATABASE_AWAY("To mend it, move its folder db away"),
-        PUT_BACKUP_IN_PLACE("backup in its place"),
-        RESTORE_FILE("Restore it from a backup"),
-        MOVE_FILE_AWAY_TOO("or move it away, too, and move its folder db away");
+        MOVE_DATABASE_AWAY("To repair it, move its directory db away"),
+        PUT_BACKUP_IN_PLACE("copy in its place"),
+        RESTORE_FILE("Restore it from a copy"),
+        MOVE_FILE_AWAY_TOO("or move it away, too, and move its directory db away");
 
         private final String words;
 

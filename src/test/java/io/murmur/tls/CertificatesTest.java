@@ -76,7 +76,7 @@ final class CertificatesTest {
         Files.delete(key);
         assertRefused(key + " does not exist");
         Files.createDirectory(key);
-        assertRefused(key + " is a folder; name a file in it");
+        assertRefused(key + " is a directory; name a file in it");
     }
 
     @Test

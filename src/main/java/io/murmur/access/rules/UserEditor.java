@@ -60,7 +60,7 @@ public final class UserEditor {
             case '-' -> addCommand(word, false, rest);
             case '#' -> addPassword(rest);
             case '!' -> removePassword(word, rest);
-            case '(' -> throw fault(word, "Murmur knows no selectors; make a second user instead");
+            case '(' -> throw fault(word, "Murmur does not support selectors; create a second user instead");
             default -> applyName(word);
         }
     }
@@ -118,7 +118,7 @@ public final class UserEditor {
             case "R" -> addKeys(word, word.substring(tilde + 1), true, false);
             case "W" -> addKeys(word, word.substring(tilde + 1), false, true);
             case "RW", "WR" -> addKeys(word, word.substring(tilde + 1), true, true);
-            default -> throw fault(word, "before the ~ stands %R, %W or %RW");
+            default -> throw fault(word, "the ~ must follow %R, %W or %RW");
         }
     }
 

@@ -35,7 +35,7 @@ public final class BootstrapFile {
                             + ". Start the version that wrote it; or " + Remedy.RESTORE,
                     malformed);
         } catch (DurableFile.CorruptFile corrupt) {
-            throw new IOException(corrupt.getMessage() + ". To mend it, " + Remedy.RESTORE, corrupt);
+            throw new IOException(corrupt.getMessage() + ". To repair it, " + Remedy.RESTORE, corrupt);
         }
     }
 

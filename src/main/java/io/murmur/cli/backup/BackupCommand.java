@@ -149,7 +149,7 @@ public final class BackupCommand implements Callable<Integer> {
     private static String sentence(Backup.Summary summary, Path where) {
         return String.format(
                 Locale.ROOT,
-                "%s is a whole backup of node %s: %d files, %.1f MiB",
+                "%s is a complete copy of node %s: %d files, %.1f MiB",
                 where.toAbsolutePath().normalize(),
                 summary.node(),
                 summary.files(),

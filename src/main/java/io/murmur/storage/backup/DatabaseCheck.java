@@ -37,7 +37,7 @@ public final class DatabaseCheck {
         long snapshots = count(database, Family.SNAPSHOTS, (key, row) -> {
             if (!wholeSnapshot.test(row)) {
                 throw new StorageFailure("the checksum of snapshot " + Keys.sequenceOf(key) + " of "
-                        + Keys.persistenceIdOf(key) + " does not fit");
+                        + Keys.persistenceIdOf(key) + " does not match");
             }
             return true;
         });

@@ -4,7 +4,7 @@ package io.murmur.storage.failure;
 public final class Remedy {
 
     /// The advice to fetch the data from the replicas on other nodes.
-    public static final String REFILL = "move its folder db away and start the node once with --accept-loss, so that it"
+    public static final String REFILL = "move its directory db away and start the node once with --accept-loss, so that it"
             + " fetches everything from the others";
 
     /// Like [#REFILL], with the alternative of restoring a copy of the data directory.

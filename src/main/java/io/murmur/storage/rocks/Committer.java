@@ -59,7 +59,7 @@ public final class Committer implements AutoCloseable {
                 .name("murmur-committer")
                 .daemon(true)
                 .uncaughtExceptionHandler(
-                        (_, cause) -> fail(new StorageFailure("the committer broke down", cause), List.of()))
+                        (_, cause) -> fail(new StorageFailure("the committer failed", cause), List.of()))
                 .unstarted(this::run);
     }
 

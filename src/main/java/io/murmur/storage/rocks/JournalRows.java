@@ -78,7 +78,7 @@ public final class JournalRows {
         checksum.update(content, 0, content.length);
         if ((int) checksum.getValue() != expected) {
             throw new StorageFailure("the checksum of record " + sequence + " of journal " + persistenceId
-                    + " does not fit: the data directory is damaged; " + Remedy.REFILL_OR_RESTORE);
+                    + " does not match: the data directory is damaged; " + Remedy.REFILL_OR_RESTORE);
         }
         return new Event(persistenceId, sequence, kind, content);
     }

@@ -48,7 +48,7 @@ public final class NativeLibrary {
                     "RocksDB's native code can be loaded neither from " + temporary + " (" + refused.getMessage()
                             + ") nor from " + spare + " (" + refusedToo.getMessage() + "); start with"
                             + " MURMUR_JVM_OPTS=-Djava.io.tmpdir=DIR,"
-                            + " a folder that may be written"
+                            + " a directory that may be written"
                             + " to and is not mounted noexec",
                     refused);
         }

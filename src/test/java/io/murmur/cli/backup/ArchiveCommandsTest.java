@@ -69,6 +69,6 @@ final class ArchiveCommandsTest {
         backup(ExitCode.USAGE, "--prune", "--keep", "0");
         backup(ExitCode.USAGE, "--list", "--keep", "1");
         assertTrue(backup(ExitCode.FAILURE, "--list").contains("holds no online backups"));
-        assertTrue(backup(ExitCode.REFUSED, "--verify").contains("is no whole backup"));
+        assertTrue(backup(ExitCode.REFUSED, "--verify").contains("is not a complete copy"));
     }
 }

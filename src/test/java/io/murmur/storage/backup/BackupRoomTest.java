@@ -114,9 +114,9 @@ class BackupRoomTest {
                         IOException.class, () -> on(100 * MEBI, 49 * MEBI).check())
                 .getMessage());
         assertEquals(
-                "the backup " + folder
+                "the copy " + folder
                         + " was not begun: it needs 50.0 MiB, and its disk (/backup (/dev/sdb1)) has 49.0"
-                        + " MiB free. Make room, or name a folder on another disk",
+                        + " MiB free. Free some space, or name a directory on another disk",
                 sentence);
     }
 
@@ -124,7 +124,7 @@ class BackupRoomTest {
     void namesFileAndDiskWhenTheDiskFillsUpMeanwhile() {
         IOException full = new FileSystemException("/backup/n1/db/000008.sst", null, "No space left on device");
         String sentence = String.valueOf(on(100 * MEBI, 10 * MEBI).explain(full).getMessage());
-        assertTrue(sentence.startsWith("/backup/n1/db/000008.sst: No space left on device. The backup"), sentence);
+        assertTrue(sentence.startsWith("/backup/n1/db/000008.sst: No space left on device. The copy"), sentence);
         assertTrue(sentence.contains("what was copied is deleted: it needs 50.0 MiB"), sentence);
         IOException other = new FileSystemException("/backup/n1/db/000008.sst", null, "Input/output error");
         assertSame(other, on(100 * MEBI, 10 * MEBI).explain(other));

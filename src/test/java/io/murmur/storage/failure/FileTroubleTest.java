@@ -28,7 +28,7 @@ final class FileTroubleTest {
         try {
             Files.createDirectories(file);
         } catch (IOException inTheWay) {
-            assertEquals(file + " is there, but is no folder", FileTrouble.sentence(inTheWay));
+            assertEquals(file + " exists, but is not a directory", FileTrouble.sentence(inTheWay));
         }
         assertEquals(
                 "/srv: No space left on device",

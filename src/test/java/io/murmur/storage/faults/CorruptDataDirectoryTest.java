@@ -170,9 +170,9 @@ class CorruptDataDirectoryTest {
                     () -> journal.replay("a", new JournalStore.Range(1, 100, 100), _ -> {})
                             .join());
             String sentence = failed.toString();
-            assertTrue(sentence.contains("the checksum of record 77 of journal a does not fit"), sentence);
+            assertTrue(sentence.contains("the checksum of record 77 of journal a does not match"), sentence);
             assertTrue(
-                    sentence.contains("--accept-loss, so that it fetches everything from the others; or put a backup"),
+                    sentence.contains("--accept-loss, so that it fetches everything from the others; or put a copy"),
                     sentence);
             journal.replay("a", new JournalStore.Range(78, 100, 100), _ -> {}).join();
         }

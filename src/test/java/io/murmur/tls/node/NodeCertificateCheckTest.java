@@ -83,7 +83,7 @@ final class NodeCertificateCheckTest {
         assertSame(before, certificates.context());
         assertEquals(Set.of(reason), state.reasons());
         assertTrue(
-                state.errors().getFirst().startsWith("new certificates are not used, those from before hold: "),
+                state.errors().getFirst().startsWith("new certificates are not used, the previous ones stay in use: "),
                 state.errors()::toString);
         assertTrue(state.errors().getFirst().contains(part), state.errors()::toString);
     }
