@@ -1,5 +1,6 @@
 package io.murmur.lab;
 
+import io.murmur.tool.ByteOrderMark;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.storage.failure.FileTrouble;
@@ -64,7 +65,7 @@ public final class RoundTripFile {
             }
             String text =
                     charsetOf(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-            return text.replace("\uFEFF", "").replace('\u00A0', ' ');
+            return ByteOrderMark.removeAll(text).replace('\u00A0', ' ');
         } catch (CharacterCodingException otherEncoding) {
             throw wrong("it is not text in UTF-8; save it as UTF-8");
         } catch (IOException unreadable) {

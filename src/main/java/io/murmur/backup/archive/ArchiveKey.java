@@ -1,5 +1,6 @@
 package io.murmur.backup.archive;
 
+import io.murmur.tool.ByteOrderMark;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -64,8 +65,7 @@ final class ArchiveKey {
     /// A key of ASCII text is the same in every encoding, with any line ends and surrounding spaces.
     private static byte[] normalized(byte[] stored) {
         return Stream.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16BE, StandardCharsets.UTF_16LE)
-                .map(charset -> new String(stored, charset)
-                        .replace("\uFEFF", "")
+                .map(charset -> ByteOrderMark.removeAll(new String(stored, charset))
                         .replace("\r\n", "\n")
                         .strip())
                 .filter(text -> text.matches("[\\p{Print}\n]+"))

@@ -1,6 +1,7 @@
 package io.murmur.cli.command;
 
 import io.murmur.tool.Address;
+import io.murmur.tool.ByteOrderMark;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.NodeHttp;
@@ -28,7 +29,6 @@ public final class LoginOptions {
     private static final Path INSTALLED = Path.of("/etc/murmur/murmur.conf");
 
     private static final String VARIABLE = "MURMUR_PASSWORD";
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     @Option(
             names = "--user",
@@ -115,7 +115,7 @@ public final class LoginOptions {
     private static String read(Path file) throws CommandFailed {
         try {
             String text = Files.readString(file);
-            return (text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text).replaceFirst("[\r\n]+$", "");
+            return ByteOrderMark.removeLeading(text).replaceFirst("[\r\n]+$", "");
         } catch (IOException unreadable) {
             throw new CommandFailed(
                     ExitCode.USAGE, "the password cannot be read from " + file + ": " + unreadable.getMessage());

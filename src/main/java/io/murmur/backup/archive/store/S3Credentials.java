@@ -1,5 +1,6 @@
 package io.murmur.backup.archive.store;
 
+import io.murmur.tool.ByteOrderMark;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,7 +40,7 @@ public record S3Credentials(
         boolean applies = true;
         for (String line : Files.readAllLines(file, StandardCharsets.ISO_8859_1)) {
             // The first line can begin with the byte order mark of UTF-8.
-            String[] sides = line.replace("\u00EF\u00BB\u00BF", "").strip().split("\\s*=\\s*", 2);
+            String[] sides = ByteOrderMark.removeAllFromLatin1(line).strip().split("\\s*=\\s*", 2);
             if (sides[0].startsWith("[")) {
                 applies = sides[0].equals("[" + profile + "]");
             } else if (applies && sides.length == 2) {
