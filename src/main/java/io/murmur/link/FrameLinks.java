@@ -34,21 +34,23 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The direct TCP connections between this node and others. One thread serves them, which the shard shares.
-/// Thread-safe.
+/// The direct TCP connections (*links*) that carry frames between this node and other nodes. This class listens for
+/// incoming connections, and keeps one outgoing [Link] for each node. One thread serves all of them, and also runs
+/// the shard. Thread-safe.
 public final class FrameLinks implements AutoCloseable {
 
-    /// Short, since a node that is back under a new address may first be looked for at the old one, where nobody
-    /// answers. Its next heartbeat is the next attempt.
+    /// The connect timeout. It is short, because a node that has moved may first be tried at its old address, where
+    /// nothing responds. The node's next heartbeat triggers the next attempt.
     private static final int CONNECT_MILLIS_MAX = 1_000;
-    /// Time without any data after which an incoming connection is closed. The other end sends heartbeats more
+    /// The time without any data after which an incoming connection is closed. The other end sends heartbeats more
     /// often than this.
     private static final int SILENCE_SECONDS_MAX = 10;
-    /// Buffer sizes for a node that does not read: from the upper mark on no frames are accepted, until the lower
-    /// mark is reached.
+    /// The limits of the write buffer, for a node that does not read. At the upper mark, frames are rejected until
+    /// the buffer has drained to the lower mark.
     private static final WriteBufferWaterMark WAITING = new WriteBufferWaterMark(4 << 20, 8 << 20);
     private static final long CLOSE_MILLIS_MAX = 1_000;
-    /// Name services return the old address of a moved node for about as long.
+    /// How long a connection is kept that may lead to the wrong node. DNS returns the old address of a moved node
+    /// for about this long.
     private static final long DOUBTFUL_MILLIS_MAX = 30_000;
 
     private final EventLoopGroup loop;
@@ -86,29 +88,31 @@ public final class FrameLinks implements AutoCloseable {
                 .handler(new Outgoing(connections));
     }
 
-    /// What is accepted from other nodes.
+    /// The limits and the encryption of the connections.
     ///
-    /// @param connectionsMax maximum number of incoming connections
-    /// @param frameBytesMax maximum size of a frame; a longer one ends the connection
+    /// @param connectionsMax the maximum number of incoming connections
+    /// @param frameBytesMax the maximum size of a frame; a longer one closes the connection
     /// @param tls encrypts the connections; null if they are not encrypted
     public record Rules(
             IntSupplier connectionsMax,
             int frameBytesMax,
             @Nullable NodeTls tls) {}
 
-    /// Listens for other nodes.
+    /// Starts to listen for connections from other nodes.
     ///
-    /// @param host local address to listen on
-    /// @param port 0 for any free one
-    /// @param intakes creates the receiver for the frames of a connection. It runs on the thread of the links, and
-    ///     must neither block nor throw
+    /// @param host the local address to listen on
+    /// @param port the port, or 0 for any free one
+    /// @param intakes creates the receiver for the frames of a connection. The receiver runs on the thread of the
+    ///     links, and must neither block nor throw
     /// @throws IOException when the address cannot be bound
     public static FrameLinks listen(String host, int port, Rules rules, Supplier<Consumer<Frame>> intakes)
             throws IOException {
         return listen(host, port, rules, intakes, DOUBTFUL_MILLIS_MAX);
     }
 
-    /// @param doubtfulMillisMax how long a connection is kept that may lead to another node
+    /// Starts to listen, with a custom time limit for tests.
+    ///
+    /// @param doubtfulMillisMax how long a connection is kept that may lead to the wrong node
     static FrameLinks listen(
             String host, int port, Rules rules, Supplier<Consumer<Frame>> intakes, long doubtfulMillisMax)
             throws IOException {
@@ -137,7 +141,7 @@ public final class FrameLinks implements AutoCloseable {
         return new FrameLinks(loop, bound.channel(), connections, links, rules.tls(), doubtfulMillisMax);
     }
 
-    /// The port on which this node listens.
+    /// Returns the port on which this node listens.
     public int port() {
         return ((InetSocketAddress) listener.localAddress()).getPort();
     }
@@ -146,23 +150,24 @@ public final class FrameLinks implements AutoCloseable {
         return new LinkThread(loop);
     }
 
-    /// Sends a frame, unless there is no connection or its buffer is full. The frame may be lost without notice.
+    /// Sends a frame, unless there is no connection or its buffer is full. An accepted frame may still be lost
+    /// without notice.
     ///
-    /// @param node name of the node, as in [#reach]
+    /// @param node the name of the node, as in [#reach]
     /// @return whether the frame was accepted
     public boolean send(String node, Frame frame) {
         Link link = links.get(node);
         return link != null && (!isOccupied || loop.next().inEventLoop()) && link.send(frame);
     }
 
-    /// While the thread of the links is occupied with a long task, frames of other threads are not accepted. They
-    /// would wait for that task.
+    /// Sets whether the thread of the links is busy with a long task. While it is, [#send] rejects frames from
+    /// other threads, because they would have to wait for that task.
     public void setOccupied(boolean occupied) {
         isOccupied = occupied;
     }
 
-    /// Accepts no frames for a node for some time, and keeps the connection: the node is alive, but does not read
-    /// it.
+    /// Rejects frames for a node for some time, but keeps the connection. Used when the node is alive, but does not
+    /// read from the connection.
     public void pause(String node, long millis) {
         Link link = links.get(node);
         if (link != null) {
@@ -170,13 +175,13 @@ public final class FrameLinks implements AutoCloseable {
         }
     }
 
-    /// Whether there is a connection to some process of a node.
+    /// Returns whether there is a connection to any process of a node.
     public boolean isOpen(String node) {
         Link link = links.get(node);
         return link != null && link.isOpen();
     }
 
-    /// Whether there is a connection to a node whose buffer is full.
+    /// Returns whether there is a connection to a node, and its write buffer is full.
     public boolean isFull(String node) {
         Link link = links.get(node);
         return link != null && link.isFull();
@@ -184,26 +189,26 @@ public final class FrameLinks implements AutoCloseable {
 
     /// Connects to a node that accepts direct connections, unless there is a connection already. Does not block.
     ///
-    /// @param boot boot number of the node's process; a connection to an earlier process is replaced
-    /// @param node name of the node for [#send]
-    /// @param ended called when the process has closed the connection and accepts no other one
+    /// @param node the name of the node for [#send]
+    /// @param boot the boot number of the node's process; a connection to an earlier process is replaced
+    /// @param ended called when the process has closed the connection and refuses new ones
     public void reach(String node, long boot, Place place, Runnable ended) {
         links.computeIfAbsent(node, fresh -> new Link(fresh, bootstrap, tls, false, doubtfulMillisMax))
                 .reach(boot, place, ended);
     }
 
-    /// Sends a frame to where a node may accept direct connections, although it has not said so. The first ones are
-    /// lost, while the connection is made.
+    /// Sends a frame to an address at which a node may accept direct connections, although it has not announced
+    /// that. The first frames are lost while the connection is being opened.
     public void tryToSend(String node, Place place, Frame frame) {
         Link link = attempts.computeIfAbsent(node, fresh -> new Link(fresh, bootstrap, tls, true, doubtfulMillisMax));
         link.reach(0, place, () -> {});
         var _ = link.send(frame);
     }
 
-    /// Where a process accepts connections.
+    /// The address at which a process accepts connections.
     ///
-    /// @param host a name or an address
-    /// @param address of the machine, tried when the host cannot be reached; null if unknown
+    /// @param host a host name or an IP address
+    /// @param address the machine's IP address, which is tried when `host` is unreachable; null if unknown
     public record Place(String host, int port, @Nullable String address) {}
 
     /// Calls `action` when this node no longer listens, for whatever reason.
@@ -217,8 +222,9 @@ public final class FrameLinks implements AutoCloseable {
         if (loop.isShuttingDown()) {
             return;
         }
-        // Close the port first: others ask it whether this process has ended as soon as a connection does. The kernel
-        // closes it with the next turn of the thread, which begins before a scheduled task.
+        // Close the port first, because other nodes probe it as soon as a connection closes, to find out whether this
+        // process has ended. The kernel closes it in the next iteration of the event loop, which begins before a
+        // scheduled task runs.
         listener.close().awaitUninterruptibly();
         Runnable rest = () -> {
             var _ = connections.close();
@@ -246,8 +252,8 @@ public final class FrameLinks implements AutoCloseable {
         }
     }
 
-    /// Ends a silent incoming connection, unless it may be that of a node that is busy. Whose it is, is not known
-    /// here.
+    /// Closes an incoming connection that is silent, unless any link is paused. The connection may then belong to
+    /// the busy node, because this handler does not know which node is at the other end.
     private static final class SilenceLimit extends ReadTimeoutHandler {
         private final BooleanSupplier isAnyPaused;
 

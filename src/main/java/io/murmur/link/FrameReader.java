@@ -8,7 +8,8 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The receiving end of a link: passes frames on in order, and answers heartbeats. One for each connection.
+/// The receiving end of a link. It passes frames on in order, and replies to heartbeats. Each connection has its own
+/// instance.
 final class FrameReader extends SimpleChannelInboundHandler<ByteBuf> {
 
     private static final Logger LOG = LoggerFactory.getLogger(FrameReader.class);
@@ -30,7 +31,7 @@ final class FrameReader extends SimpleChannelInboundHandler<ByteBuf> {
         intake.accept(Frame.ofOwned(bytes));
     }
 
-    /// Closes the connection after invalid data or a long silence. A healthy node connects again.
+    /// Closes the connection after invalid data or a long silence. A healthy node reconnects.
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         LOG.info(

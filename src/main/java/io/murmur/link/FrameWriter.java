@@ -6,7 +6,7 @@ import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.MessageToByteEncoder;
 
-/// Writes frames, each after its length. Stateless.
+/// Writes each frame with a length prefix. Stateless.
 @Sharable
 final class FrameWriter extends MessageToByteEncoder<Frame> {
 

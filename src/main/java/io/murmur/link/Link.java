@@ -16,18 +16,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The connection to one node. Thread-safe.
+/// The outgoing connection to one node. Thread-safe.
 ///
-/// States: Closed -> Connecting when the node announces its port. Connecting -> Open or Closed. Open -> Closed when
-/// either side closes it, or heartbeats are not answered ([LinkHeartbeat]). There are no automatic retries: a
-/// reachable node announces its port several times a second.
+/// The link starts to connect when the node announces its port. An open link closes when either side closes it, or
+/// when heartbeats get no reply ([LinkHeartbeat]). The link does not retry by itself, because a reachable node
+/// announces its port several times a second.
 final class Link {
 
     private static final Logger LOG = LoggerFactory.getLogger(Link.class);
 
-    /// The number of probes that find out whether a node has ended after its connection was closed.
+    /// The maximum number of probes that check whether a node's process has ended after its connection was closed.
     private static final int PROBES = 12;
-    /// The pause after the first probe. It doubles with every second one.
+    /// The pause after the first probe. It doubles after every second probe.
     private static final int PROBE_MILLIS = 20;
 
     private final String name;
@@ -42,10 +42,12 @@ final class Link {
     private boolean connecting;
     private boolean complained;
 
-    /// @param name of the node, for the log
-    /// @param tls null if connections are not encrypted
-    /// @param isTrial whether it is not known that the node accepts links there
-    /// @param doubtfulMillisMax how long a connection is kept that may lead to another node
+    /// Creates a closed link.
+    ///
+    /// @param name the name of the node, for the log
+    /// @param tls encrypts the connection; null if it is not encrypted
+    /// @param isTrial whether the node has not announced that it accepts links at this address
+    /// @param doubtfulMillisMax how long a connection is kept that may lead to the wrong node
     Link(String name, Bootstrap bootstrap, @Nullable NodeTls tls, boolean isTrial, long doubtfulMillisMax) {
         this.name = name;
         this.bootstrap = bootstrap;
@@ -112,7 +114,7 @@ final class Link {
     private void connect(long bootNow, FrameLinks.Place place, Runnable ended) {
         InetSocketAddress where = new InetSocketAddress(place.host(), place.port());
         InetSocketAddress said = addressed(place);
-        // A name service may still return an address that another node has by now.
+        // DNS may still return an old address, which may belong to another node by now.
         boolean isElsewhere = said != null && !said.equals(where);
         Attempt attempt = new Attempt(bootNow, where, said, ended, isTrial || isElsewhere);
         if (where.isUnresolved()) {
@@ -123,7 +125,8 @@ final class Link {
         }
     }
 
-    /// The address that the node has said, with its name for the check of its certificate.
+    /// Returns the IP address that the node has announced, or null if there is no valid one. The result keeps the
+    /// host name, which is needed to check the certificate.
     private static @Nullable InetSocketAddress addressed(FrameLinks.Place place) {
         String address = place.address();
         try {
@@ -138,10 +141,10 @@ final class Link {
         }
     }
 
-    /// A connection to one process.
+    /// An attempt to connect to one process.
     ///
-    /// @param otherwise tried if nobody answers there; null if there is no other way
-    /// @param isDetour whether somebody else may be there
+    /// @param otherwise the address to try if `where` is unreachable; null if there is none
+    /// @param isDetour whether another node may be listening at `where`
     private record Attempt(
             long boot,
             InetSocketAddress where,
@@ -171,8 +174,8 @@ final class Link {
         });
     }
 
-    /// Frames are accepted once the other end has shown its certificate. If TLS is not required, a node that does
-    /// not speak it is connected to without.
+    /// Starts the TLS handshake. The link opens once the other end has presented its certificate. If the handshake
+    /// fails and TLS is optional, the link reconnects without TLS.
     private void encrypt(Channel connected, Attempt attempt, NodeTls secured) {
         InetSocketAddress where = attempt.where();
         SslHandler handler = new SslHandler(secured.connecting(where.getHostString(), where.getPort()));
@@ -198,7 +201,7 @@ final class Link {
         LOG.debug("Frames for {} go over a link of their own", name);
         fresh.closeFuture().addListener(_ -> probe(fresh, attempt, 0));
         if (attempt.isDetour()) {
-            // The next heartbeat opens the link again. By then the name leads to the right node.
+            // The next heartbeat reopens the link. By then the host name resolves to the right node.
             Runnable end = () -> {
                 var _ = fresh.close();
             };
@@ -206,10 +209,13 @@ final class Link {
         }
     }
 
-    /// A process that ends closes its connections and its port, so a refused connection tells at once what silence
-    /// tells only after a while. An accepted one is closed again: the node's next announcement opens the link. But
-    /// the kernel closes the sockets of a killed process in any order. For a moment its port may still accept a
-    /// connection, reset it, or drop the request, so only a refusal ends the probes.
+    /// Checks whether the node's process has ended, after its connection was closed.
+    ///
+    /// A process that ends closes its port, so a refused connection reveals the end at once, long before a timeout
+    /// would. If the probe connects, it is closed again, and the node's next announcement reopens the link.
+    ///
+    /// The kernel closes the sockets of a killed process in any order. For a moment, its port may still accept a
+    /// connection, reset it, or drop the request. The probes therefore continue until one is refused.
     private void probe(Channel closed, Attempt attempt, int earlier) {
         if (closed.eventLoop().isShuttingDown() || earlier == PROBES || isOpen()) {
             return;

@@ -11,18 +11,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The heartbeat at the sending end of a link. It is sent every second, and the connection is closed if answers are
-/// missing. After a network partition, or if a firewall drops packets to this port, frames would otherwise be lost for
-/// minutes until TCP notices.
+/// Sends a heartbeat every second from the sending end of a link, and closes the connection if the replies stop.
+/// After a network partition, or if a firewall drops packets to this port, frames would otherwise be lost for minutes
+/// until TCP notices.
 final class LinkHeartbeat extends SimpleChannelInboundHandler<ByteBuf> {
 
-    /// An empty frame, which the other end answers with another one.
+    /// The heartbeat: an empty frame, to which the other end replies with another empty frame.
     static final Frame SIGN = Frame.ofOwned(new byte[0]);
 
     private static final Logger LOG = LoggerFactory.getLogger(LinkHeartbeat.class);
     private static final long EVERY_MILLIS = 1_000;
-    /// Number of missing answers after which the connection is closed: a busy node has time to answer, and operations
-    /// do not wait too long.
+    /// The number of missed replies after which the connection is closed. It gives a busy node time to reply,
+    /// without making operations wait too long.
     private static final int UNANSWERED_MAX = 3;
 
     private final AtomicInteger unanswered = new AtomicInteger();
@@ -45,13 +45,14 @@ final class LinkHeartbeat extends SimpleChannelInboundHandler<ByteBuf> {
         }
     }
 
-    /// The other end sends nothing but answers to heartbeats.
+    /// Treats any received data as a reply, because the other end sends nothing else.
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf signs) {
         excuse();
     }
 
-    /// The other end is known to be alive. On any thread.
+    /// Resets the count of missed replies, because the other end is known to be alive. May be called from any
+    /// thread.
     void excuse() {
         unanswered.set(0);
     }

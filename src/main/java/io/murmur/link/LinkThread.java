@@ -3,10 +3,10 @@ package io.murmur.link;
 import io.netty.channel.EventLoopGroup;
 import java.util.concurrent.ScheduledExecutorService;
 
-/// The thread of the connections to other nodes. Who has much to say to them runs on it, so that nothing goes from
-/// thread to thread.
+/// The thread that serves the connections to other nodes. Components that send many frames, such as the shard, also
+/// run on it, which avoids handing frames from thread to thread.
 ///
-/// @param loops with this one thread
+/// @param loops an event loop group with only this thread
 public record LinkThread(EventLoopGroup loops) {
 
     public ScheduledExecutorService executor() {

@@ -11,11 +11,14 @@ import java.util.function.Supplier;
 /// a link without traffic sends only four each second.
 final class TlsDetector extends ByteToMessageDecoder {
 
-    /// Also the first byte of a frame of more than 352 MiB; frames are smaller.
+    /// The first byte of a TLS handshake. An unencrypted frame would begin with it only if it had at least 352 MiB,
+    /// and frames are smaller.
     private static final int HANDSHAKE_RECORD = 0x16;
 
     private final Supplier<ChannelHandler> tls;
 
+    /// Creates a detector.
+    ///
     /// @param tls creates the handler of an encrypted connection
     TlsDetector(Supplier<ChannelHandler> tls) {
         this.tls = tls;

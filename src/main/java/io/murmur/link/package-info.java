@@ -1,8 +1,11 @@
-/// Connections of their own for frames: one to each other node, for what this one says. Pekko's remoting can carry the
-/// same frames, but takes far more CPU time for it: it greets, and fills in where there is no link.
+/// Direct TCP connections for frames. Each node has one outgoing connection (*link*) to each other node.
 ///
-/// [io.murmur.link.FrameLinks] listens and knows the links, a [io.murmur.link.Link] leads to one node. On the wire: a
-/// length of four bytes before each frame; an empty one is a sign of life, answered by another.
+/// Pekko remoting can carry the same frames, but needs far more CPU time. It is used for greetings, and while a link
+/// is down.
+///
+/// [io.murmur.link.FrameLinks] listens and manages the links, and a [io.murmur.link.Link] connects to one node. On
+/// the wire, each frame is preceded by its length in four bytes. An empty frame is a heartbeat, to which the receiver
+/// replies with another empty frame.
 @NullMarked
 package io.murmur.link;
 

@@ -1,25 +1,27 @@
 package io.murmur.machine;
 
-/// Limits how much is fetched or read in the background. Mutable, owned by one machine or shared by several.
+/// Limits how much data background work fetches or reads. Mutable. One state machine may own it, or several may share
+/// it.
 ///
-/// It is a token bucket with a steady rate and room for one second. One page may overdraw it, and is paid for
-/// afterwards.
+/// It is a token bucket with a steady rate and a capacity of one second. One page may overdraw the bucket, and is
+/// paid for afterwards.
 ///
 /// In addition, background work behaves like one more client of the node. While n client operations are running, it
-/// handles only a part of a page, 1/(n + 1), and then pauses for n times as long as that took. Without clients it
-/// never pauses. If the node becomes slow for any reason, operations take longer, so more of them run at the same time
-/// (Little's law), and background work slows down.
+/// handles only 1/(n + 1) of a page at a time, and then pauses for n times as long as that took. Without clients it
+/// never pauses. If the node becomes slow for any reason, operations take longer, so more of them run at the same
+/// time (Little's law), and background work slows down.
 public final class Budget {
 
     private static final long NANOS_PER_SECOND = 1_000_000_000;
 
-    /// The smallest part is a quarter of a page. With smaller ones, requests would cost more than they transfer.
+    /// The maximum number of parts into which a page is divided. With smaller parts, the overhead of requests would
+    /// dominate.
     private static final int PARTS_MAX = 4;
 
-    /// The longest pause. Also on a busy node the work must go on, since missing data costs clients time, too.
+    /// The longest pause. The work must progress even on a busy node, because missing data also slows clients down.
     private static final long REST_NANOS_MAX = NANOS_PER_SECOND / 2;
 
-    /// Weight of the latest tick in the moving average, which covers about ten ticks.
+    /// The weight of the latest tick in the moving average, which covers about ten ticks.
     private static final double WEIGHT = 0.1;
 
     private final long bytesPerSecond;
@@ -31,19 +33,19 @@ public final class Budget {
     private long endedNanos;
     private long restNanos;
 
-    /// A full bucket.
+    /// Creates a budget with a full bucket.
     public Budget(long bytesPerSecond) {
         this.bytesPerSecond = bytesPerSecond;
     }
 
-    /// Time has passed.
+    /// Updates the moving average of client operations on a tick.
     ///
-    /// @param underWay client operations running at this node
+    /// @param underWay the number of client operations in flight on this node
     public void tick(int underWay) {
         clients += WEIGHT * (underWay - clients);
     }
 
-    /// Whether the rate allows more at the moment.
+    /// Returns whether more work may start now.
     public boolean hasRoom(Now now) {
         fill(now);
         return bytes > 0 && now.nanos() - endedNanos >= restNanos;
@@ -64,14 +66,14 @@ public final class Budget {
         }
     }
 
-    /// Whether there are hardly any client operations.
+    /// Returns whether there are hardly any client operations.
     public boolean isAlone() {
         return clients < 0.5;
     }
 
     /// Begins a piece of work.
     ///
-    /// @param page its size if there were no clients
+    /// @param page the size that the piece would have without clients
     /// @return the size to use
     public int begin(int page, Now now) {
         begunNanos = now.nanos();

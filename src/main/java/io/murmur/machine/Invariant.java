@@ -2,9 +2,9 @@ package io.murmur.machine;
 
 import java.util.function.Supplier;
 
-/// Checks of conditions that can only be false because of a defect. Always enabled.
+/// Checks conditions that can be false only because of a bug. The checks are always enabled.
 ///
-/// Do not use them for bytes from outside: invalid input is answered with an error.
+/// Do not use them to validate external input, which must be rejected with an error instead.
 public final class Invariant {
 
     private Invariant() {}

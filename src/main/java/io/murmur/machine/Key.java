@@ -7,30 +7,32 @@ import java.util.Arrays;
 
 /// A key: immutable bytes with their slot and their hash. Thread-safe.
 ///
-/// The slot is that of Redis Cluster (CRC16 of the key, or of its `{tag}`, modulo 16384). A second, independent
-/// 64-bit hash sorts the keys of a partition. Keys are compared by hash, then by bytes, both unsigned; this is also
-/// their order on disk.
+/// The slot is that of Redis Cluster (CRC16 of the key or of its `{tag}`, modulo 16384). A second, independent 64-bit
+/// hash sorts the keys of a partition. Keys are compared by hash and then by bytes, both unsigned. This is also their
+/// order on disk.
 ///
-/// A key belongs to one of [#DATABASES] numbered databases (`SELECT`). In database 0 its bytes are its name, in the
-/// others a mark and the number of the database stand before the name. So all that stores, sends and compares keys
-/// treats databases alike, and clusters that existed before databases hold what they have in database 0.
+/// A key belongs to one of [#DATABASES] numbered databases (`SELECT`). In database 0, its bytes are just its name. In
+/// the other databases, the name is prefixed with a marker and the database number. Code that stores, sends or
+/// compares keys therefore treats all databases alike, and the keys of clusters that are older than databases are in
+/// database 0.
 public final class Key implements Comparable<Key> {
 
-    /// How many numbered databases there are.
+    /// The number of numbered databases.
     public static final int DATABASES = 16;
 
-    /// A set of databases has one bit for each. This one has all that clients can select.
+    /// The set of all databases that clients can select. A set of databases is a bit mask with one bit for each.
     public static final int ALL_DATABASES = (1 << DATABASES) - 1;
 
-    /// Seven bytes drawn at random, so that no key of database 0 begins with them. The first one never occurs in
-    /// UTF-8.
+    /// The prefix of keys outside database 0. These seven bytes were chosen at random, so that no key of database 0
+    /// begins with them. The first byte never occurs in UTF-8.
     private static final byte[] MARK = {(byte) 0xFE, (byte) 0x9C, 0x4D, (byte) 0xB3, 0x0E, (byte) 0xD7, 0x61};
 
     private static final int NAME_AT = MARK.length + 1;
 
     private final byte[] bytes;
     private final long hash;
-    /// Computed when it is first needed, as the slot plus one. Threads that race compute the same number.
+    /// The slot plus one, or 0 until it is first needed. A race is harmless, because all threads compute the same
+    /// number.
     private short slot;
 
     private Key(byte[] bytes) {
@@ -51,7 +53,7 @@ public final class Key implements Comparable<Key> {
         return new Key(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /// The key `name` of a database. Uses `name` without a copy if it can; the caller must not change it
+    /// Returns the key `name` in a database. `name` may be used without a copy, so the caller must not change it
     /// afterwards.
     public static Key in(int database, byte[] name) {
         if (database == 0) {
@@ -63,38 +65,40 @@ public final class Key implements Comparable<Key> {
         return new Key(bytes);
     }
 
-    /// Stands before all keys with this hash. Only the empty key could be the same, if that is its hash.
+    /// Returns a lower bound that sorts before all keys with this hash. Only the empty key can equal it, if that
+    /// has this hash.
     public static Key beforeHash(long hash) {
         return new Key(new byte[0], hash);
     }
 
-    /// Whether `name` cannot be a key of database 0, since it begins like one of another database.
+    /// Returns whether `name` cannot be a key of database 0, because it begins with the marker of the other
+    /// databases.
     public static boolean isReserved(byte[] name) {
         return name.length >= MARK.length && Arrays.equals(name, 0, MARK.length, MARK, 0, MARK.length);
     }
 
-    /// The number of the database that the key belongs to.
+    /// Returns the number of the database that the key belongs to.
     public int database() {
         return bytes.length >= NAME_AT && isReserved(bytes) ? bytes[MARK.length] & 0xFF : 0;
     }
 
-    /// Whether the key belongs to one of a set of databases, see [#ALL_DATABASES].
+    /// Returns whether the key belongs to a database in the bit mask `databases` (see [#ALL_DATABASES]).
     public boolean isIn(int databases) {
         return (databases >>> database() & 1) != 0;
     }
 
-    /// How many bytes stand before the name.
+    /// Returns the offset of the name in [#bytes].
     public int nameAt() {
         return database() == 0 ? 0 : NAME_AT;
     }
 
-    /// The key as its clients know it. The caller must not change it.
+    /// Returns the key as clients know it, without the database prefix. The caller must not change the array.
     public byte[] name() {
         int at = nameAt();
         return at == 0 ? bytes : Arrays.copyOfRange(bytes, at, bytes.length);
     }
 
-    /// The bytes without a copy. The caller must not change them.
+    /// Returns the bytes without a copy. The caller must not change them.
     public byte[] bytes() {
         return bytes;
     }
@@ -103,7 +107,7 @@ public final class Key implements Comparable<Key> {
         return bytes.length;
     }
 
-    /// The Redis Cluster slot, 0 to 16383.
+    /// Returns the Redis Cluster slot, 0 to 16383.
     public int slot() {
         short known = slot;
         if (known == 0) {
@@ -113,7 +117,7 @@ public final class Key implements Comparable<Key> {
         return known - 1;
     }
 
-    /// The second hash, which sorts the keys of a partition. Unsigned.
+    /// Returns the unsigned hash that sorts the keys of a partition.
     public long hash() {
         return hash;
     }

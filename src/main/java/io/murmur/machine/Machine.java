@@ -1,9 +1,9 @@
 package io.murmur.machine;
 
-/// A protocol whose state is lost with the process.
+/// A protocol as a state machine whose state is lost when the process ends. [Decider] is the persistent counterpart.
 ///
-/// @param <I> its inputs, a sealed type
-/// @param <A> its answers, a sealed type
+/// @param <I> the sealed type of its inputs
+/// @param <A> the sealed type of its replies
 public interface Machine<I, A> {
 
     /// Handles one input. Deterministic: the same inputs at the same times lead to the same outputs in the same order.

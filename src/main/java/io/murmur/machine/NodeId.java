@@ -2,9 +2,10 @@ package io.murmur.machine;
 
 import java.util.HexFormat;
 
-/// The identity of a node: 64 random bits, created with its data directory. The node's name and address may change.
+/// The identity of a node: 64 random bits that are created with its data directory. Unlike the node's name and
+/// address, it never changes.
 ///
-/// Compared as an unsigned number. As text it has 16 lower-case hexadecimal digits.
+/// Ids are compared as unsigned numbers. The text form has 16 lower-case hexadecimal digits.
 public record NodeId(long bits) implements Comparable<NodeId> {
 
     /// Parses the text form.
@@ -22,7 +23,7 @@ public record NodeId(long bits) implements Comparable<NodeId> {
         return Long.compareUnsigned(bits, other.bits);
     }
 
-    /// Written out, since the generated method is slow until the JVM has compiled all its parts.
+    /// Implemented by hand, because the generated method is slow until the JVM has compiled all its parts.
     @Override
     public boolean equals(Object other) {
         return other instanceof NodeId that && bits == that.bits;

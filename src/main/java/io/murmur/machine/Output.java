@@ -2,13 +2,13 @@ package io.murmur.machine;
 
 /// The actions that a [Decider] can request, as values. [Outputs#runAll] executes them.
 ///
-/// @param <A> type of the answers
+/// @param <A> the type of the replies
 public sealed interface Output<A> {
 
-    /// Send `message` to `to`. It may be lost, delayed, duplicated or reordered.
+    /// Sends `message` to the node `to`. The message may be lost, delayed, duplicated or reordered.
     ///
-    /// @param waitsMillis how long the message is of use; [Outputs#NO_DEADLINE] if it must be handled however
-    ///     late
+    /// @param waitsMillis the time after which the message is useless; [Outputs#NO_DEADLINE] if it must be handled
+    ///     however late it arrives
     record Send<A>(NodeId to, Message message, int waitsMillis) implements Output<A> {
 
         public Send(NodeId to, Message message) {
@@ -16,9 +16,9 @@ public sealed interface Output<A> {
         }
     }
 
-    /// Answer the request with this `correlation`.
+    /// Replies to the request with this `correlation`.
     record Answer<A>(long correlation, A answer) implements Output<A> {}
 
-    /// Notify listeners on this node, such as metrics and the log.
+    /// Notifies listeners on this node, such as metrics and the log.
     record Publish<A>(Message event) implements Output<A> {}
 }

@@ -2,16 +2,16 @@ package io.murmur.machine;
 
 import java.util.List;
 
-/// Executes the actions that a protocol requests: sending, answering, notifying. Not thread-safe.
+/// Executes the actions that a protocol requests: sending messages, replying and notifying. Not thread-safe.
 ///
-/// Each call is executed, or passed on for execution, before it returns. An instance is valid for one step and
-/// may be reused for the next, so a step need not allocate anything. There are no timers: protocols are told
-/// regularly that time has passed.
+/// Each call is executed, or passed on for execution, before it returns. An instance is valid for one step and may be
+/// reused for the next, so a step need not allocate anything. There are no timers. Protocols receive periodic ticks
+/// instead.
 ///
-/// @param <A> type of the answers
+/// @param <A> the type of the replies
 public interface Outputs<A> {
 
-    /// For a message that must be handled however late it arrives.
+    /// The timeout of a message that must be handled however late it arrives.
     int NO_DEADLINE = -1;
 
     /// Sends a message that must be handled however late it arrives.
@@ -19,18 +19,18 @@ public interface Outputs<A> {
         send(to, message, NO_DEADLINE);
     }
 
-    /// Sends a message that is of no use after `waitsMillis`, measured by the receiver. It may be lost without
-    /// notice.
+    /// Sends a message that is useless after `waitsMillis`, as measured by the receiver. The message may be lost
+    /// without notice.
     void send(NodeId to, Message message, int waitsMillis);
 
-    /// Answers the request with this `correlation`.
+    /// Replies to the request with this `correlation`.
     default void answer(long correlation, A answer) {
-        throw new InvariantViolation("nobody asks this protocol, which answers " + answer);
+        throw new InvariantViolation("this protocol takes no requests, but replied " + answer);
     }
 
     /// Notifies listeners on this node.
     default void publish(Message event) {
-        throw new InvariantViolation("this protocol has nothing to publish, not " + event);
+        throw new InvariantViolation("this protocol has no listeners, but published " + event);
     }
 
     /// Executes the outputs of a [Decider] in order.

@@ -1,253 +1,271 @@
 package io.murmur.machine;
 
-/// A rule that keeps a guarantee and that a test can switch off, to prove that the checkers notice.
+/// A safety rule that a test can switch off, to prove that the checkers detect the resulting bug. Code that
+/// implements a rule is guarded by [Safeguards#has].
 ///
-/// Production code always runs with all of them. For each there is a test that fails when it is switched off.
-/// *Keeps* names the guarantees (`src/docs/consistency.md`, "Guarantees") that would break without it.
+/// Production code always runs with all rules. Each rule has a test that fails when the rule is switched off
+/// (`src/docs/testing.md`). "Protects" names the guarantees (`src/docs/consistency.md`, "Guarantees") that would
+/// break without the rule. The terms are defined in `src/docs/glossary.md`.
 public enum Safeguard {
-    /// Nothing is answered before it is durable. Keeps: durability.
+    /// A write is acknowledged only after it is durable. Protects: durability.
     ANSWER_AFTER_SYNC,
-    /// Dots come from a counter leased ahead and durable, and a restart begins behind the lease (dots are never
-    /// reused).
+    /// A replica takes the counters for dots from a range that it has durably leased in advance. After a restart it
+    /// continues after that range, so a dot is never reused.
     COUNTER_LEASE,
-    /// A node that may have lost data gets a new incarnation. Keeps: identity.
+    /// A node that may have lost data gets a new incarnation. Protects: identity.
     NEW_INCARNATION_AFTER_LOSS,
-    /// A node that others know in a later state stops. Keeps: identity.
+    /// A node stops if other nodes know a later state of its data directory, which means that it runs on an old
+    /// copy. Protects: identity.
     STOP_WHEN_PUT_BACK,
-    /// Merge drops what the other side's context covers.
+    /// A merge drops a sibling that the other side lacks although its context covers it, because that sibling was
+    /// superseded.
     MERGE_BY_CONTEXT,
-    /// What has changed of an object is taken in only by who knows what it was before; others need all of it.
-    /// Keeps: quorum reads.
+    /// A replica merges a delta only if it has the state on which the delta is based. Otherwise it needs the whole
+    /// object. Protects: quorum reads.
     CHANGE_WHAT_IS_KNOWN,
-    /// Operation ids are checked where a dot is created, never where a state is merged.
+    /// Operation ids are checked when a dot is created, and never when states are merged.
     MERGE_IGNORES_OPERATION_IDS,
-    /// A write without context supersedes what the acknowledging replicas held beyond its context. Keeps:
-    /// superseding writes.
+    /// A write without a context also supersedes the values that the acknowledging replicas held and its event did
+    /// not cover. This takes a second round, the supersede round. Protects: superseding writes.
     SUPERSEDE_ROUND,
-    /// The supersede round creates a new dot; it never widens the context of an old one.
+    /// The supersede round creates a new dot. It never widens the context of an existing dot.
     SUPERSEDE_UNDER_NEW_DOT,
-    /// What supersedes increments keeps how much they had come to. Keeps: conflicts.
+    /// A write that supersedes increments records their running total, so that a merge can subtract it. Protects:
+    /// conflicts.
     SUBTRACT_WHAT_WAS_SUPERSEDED,
-    /// An increment is carried out anew only where what it had added is not counted any more. Keeps: at most
-    /// once.
+    /// The second round of an increment adds the amount again only if the first round's amount is no longer
+    /// counted. Protects: at most once.
     ADD_ONCE,
-    /// An increment that ended at once with a key of whose end its node had not heard is carried out anew. Keeps:
-    /// quorum reads.
+    /// An increment is executed again if it was applied to a key that had already been deleted or had expired
+    /// without its node's knowledge. Protects: quorum reads.
     ADD_TO_WHAT_LIVES,
-    /// A change of elements is carried out anew where other replicas knew more of them, and nothing that has
-    /// ended makes room before they were asked.
+    /// A change to the elements of a collection is executed again if other replicas knew more about those elements.
+    /// Expired elements are not removed until those replicas have been asked.
     LEARN_OF_ELEMENTS,
-    /// Additions to a HyperLogLog are united only when so many replicas were asked what of them was deleted:
-    /// united, nobody can take them apart. Keeps: superseding writes, deletes stay deleted.
+    /// Additions to a HyperLogLog are combined only after enough replicas were asked which of them were deleted.
+    /// Combined additions cannot be separated again. Protects: superseding writes, deletes stay deleted.
     UNITE_AFTER_ASKING,
-    /// An element that was put into what others know to be something else is taken back.
+    /// An element is removed again if it was added to a key that has another type on other replicas.
     TAKE_BACK_WRONG_TYPE,
-    /// What a write is refused for, by what the own replica shows, is what so many replicas show.
+    /// Before a write is rejected because of the key's state on the local replica, that state is confirmed with a
+    /// quorum of replicas.
     SECOND_OPINION,
-    /// A read whose replicas differ writes the merge back before it answers.
+    /// If the replicas of a read differ, the read writes the merged value back before it replies.
     READ_REPAIR,
-    /// A read that found a replica without the value of another asks again, unless that replica takes the value
-    /// in. Keeps: quorum reads, deletes stay deleted.
+    /// If a read finds that one replica lacks another replica's value, it reads again unless the first replica
+    /// accepts the value. Protects: quorum reads, deletes stay deleted.
     READ_AGAIN,
-    /// What a session reads is not older than what it has seen.
+    /// A session never reads a state that is older than one that it has seen.
     READ_WHAT_WAS_SEEN,
-    /// What a session writes supersedes what it has seen of the key.
+    /// A session's write supersedes all values of the key that the session has seen.
     SUPERSEDE_WHAT_WAS_SEEN,
-    /// A page of keys is what R replicas hold together. Keeps: quorum reads.
+    /// A page of keys is the union of the keys on R replicas. Protects: quorum reads.
     LIST_FROM_ENOUGH,
-    /// Keys of a page about which its replicas differ are read. Keeps: quorum reads, deletes stay deleted.
+    /// If the replicas of a page disagree about a key, that key is read. Protects: quorum reads, deletes stay
+    /// deleted.
     READ_WHAT_LISTS_DIFFER_IN,
-    /// A delete is an event with a dot of its own.
+    /// A delete is an event with its own dot.
     DELETE_HAS_DOT,
-    /// The counters a crash skipped are recorded as void.
+    /// Counters that were skipped because of a crash are recorded as void, which means that they belong to no
+    /// event.
     VOID_AFTER_CRASH,
-    /// A write is answered only after W replicas made it durable. Keeps: durability, quorum reads.
+    /// A write is acknowledged only after it is durable on W replicas. Protects: durability, quorum reads.
     ANSWER_AFTER_W,
-    /// A write whose event the own replica cannot create, though enough others can, is forwarded. Keeps:
+    /// A write is forwarded if the local replica cannot create its event, but enough other replicas can. Protects:
     /// availability.
     HAND_OVER_REFUSED,
-    /// Writes whose answers depend on their order are carried out by the first replica that can be reached.
+    /// Writes whose replies depend on their order are executed by the first reachable replica.
     ANSWER_IN_TURN,
-    /// After its start a node decides nothing before another member has confirmed that no other process runs as the
-    /// same node. Keeps: identity.
+    /// After its start, a node's replicas serve only when another member has confirmed that no other process runs
+    /// as the same node. Protects: identity.
     CONFIRM_START,
-    /// A frame for another node or incarnation is dropped. Keeps: identity.
+    /// A frame that is addressed to another node or incarnation is dropped. Protects: identity.
     CHECK_TARGET,
-    /// A repeated operation id is recognised where a dot is created. Keeps: at most once.
+    /// A replica recognises the operation id of a retry before it creates a dot. Protects: at most once.
     REMEMBER_OPERATIONS,
-    /// That an operation was not carried out before is said by replicas that would remember it. Keeps: at most
-    /// once.
+    /// Only replicas that would remember an operation count as evidence that it was not executed before. Protects:
+    /// at most once.
     COUNT_WHO_REMEMBERS,
-    /// A handed-over write that is not looked up is not carried out by a replica where another try of it was.
-    /// Keeps: at most once.
+    /// A forwarded write skips the search for earlier attempts. A replica therefore rejects it if another attempt
+    /// of the same write has already searched there. Protects: at most once.
     HEED_LOOKING_UP,
-    /// A replica under a new incarnation forgets what it believed of its node's own earlier events.
+    /// A replica with a new incarnation discards its knowledge of the events that its node created earlier.
     FORGET_OWN_PAST,
-    /// A data directory that lost data speaks again only when it has agreed with so many others that every
-    /// acknowledged write is among what one of them holds.
+    /// A replica that lost data serves again only after it has synchronised with enough other replicas that every
+    /// acknowledged write is on one of them.
     BOOTSTRAP_FROM_ENOUGH,
-    /// A row that is not as it was written is restored from so many others that every acknowledged write is
-    /// among what one of them holds. Keeps: quorum reads.
+    /// A corrupt row is restored from enough other replicas that every acknowledged write is on one of them.
+    /// Protects: quorum reads.
     RESTORE_FROM_ENOUGH,
-    /// A row is restored only when the others know of every event that had a place in it, as long as one may be
-    /// on its way. Keeps: quorum reads.
+    /// A corrupt row is restored only when the other replicas know every event that it held, as long as such an
+    /// event may still be in flight. Protects: quorum reads.
     RESTORE_WHAT_LIVED,
-    /// Where an event of a restored row is lost, no operation counts as remembered. Keeps: at most once.
+    /// If a restored row has lost an event, the replica no longer claims to remember any earlier operation.
+    /// Protects: at most once.
     FORGET_WITH_WHAT_IS_LOST,
-    /// What a node keeps for replicas that could not be reached it drops only when enough of them hold it. Keeps:
-    /// convergence.
+    /// A fallback node drops the rows that it holds for unreachable replicas only when enough replicas have them.
+    /// Protects: convergence.
     RELEASE_WHAT_IS_HOME,
-    /// Replicas are told that nothing is missing of a substitute's events only once they hold what lives of them.
-    /// Keeps: convergence.
+    /// A fallback node tells the replicas that they lack none of its events only after they have received the
+    /// events that are still live. Protects: convergence.
     FILL_WHAT_IS_HOME,
-    /// A substitute takes in again what it has dropped: what may not come back, its replicas know. Keeps:
-    /// availability.
+    /// A fallback node accepts events again that it has dropped after a handoff. Only the replicas decide which
+    /// events must not return. Protects: availability.
     STAND_IN_AGAIN,
-    /// Nodes compare what their replicas hold, and fetch what they lack. Keeps: convergence.
+    /// Nodes compare their replicas in the background, and fetch the data that they lack (anti-entropy). Protects:
+    /// convergence.
     EXCHANGE,
-    /// Replicas are told again of what was not sent to them until they have fetched it. Keeps: convergence.
+    /// A replica is notified repeatedly of writes that were not sent to it, until it has fetched them. Protects:
+    /// convergence.
     TELL_AGAIN,
-    /// A lane shows its clock only while what it covers is durable: else others take for superseded what is
-    /// not there yet.
+    /// A lane reports its clock only while all events that the clock covers are durable. Otherwise other replicas
+    /// would treat an event that is not stored yet as superseded.
     SURVEY_BETWEEN_BATCHES,
-    /// Dots that were looked for at a peer are adopted only when the peer's whole clock was looked through:
-    /// else what superseded them may be missing.
+    /// A replica adds a peer's dots to its own clock only after it has gone through the peer's whole clock.
+    /// Otherwise it may lack the events that superseded them.
     ADOPT_WHEN_COMPLETE,
-    /// Dots are adopted only when everything that was fetched so far is stored: else what could not be stored
-    /// counts as superseded.
+    /// A replica adds a peer's dots to its own clock only when it has stored everything that it has fetched.
+    /// Otherwise an event that it failed to store would count as superseded.
     ADOPT_WHEN_STORED,
-    /// An event whose row the peer could not read was not looked for.
+    /// An event whose row the peer could not read does not count as looked up.
     UNREAD_IS_NOT_LOOKED_FOR,
-    /// A deleted key is purged only when every replica has vouched for it. Keeps: deletes stay deleted.
+    /// A deleted key is purged only when every replica has voted for the purge. Protects: deletes stay deleted.
     PURGE_NEEDS_ALL,
-    /// Votes count together only if whoever gave them knew all replicas in the same incarnations. Keeps:
-    /// deletes stay deleted.
-    VOTES_OF_ONE_TIME,
-    /// A replica vouches for a deleted key only if its clock covers all that came before without a gap. Keeps:
-    /// deletes stay deleted.
-    VOUCH_WITHOUT_GAPS,
-    /// What a replica vouches for is on its synced disk, whatever the namespace says. Keeps: deletes stay
-    /// deleted.
-    VOUCH_IS_SYNCED,
-    /// What was applied here and is here no more is not taken in, unless it was asked for since the last purge.
-    /// Keeps: deletes stay deleted.
-    REFUSE_SEEN_BEFORE,
-    /// What has ended because an event beside it says so is deleted before it is purged: the value would
-    /// outlive that event where both are taken in again. Keeps: deletes stay deleted.
-    DELETE_WHAT_HAS_ENDED,
-    /// After too many data directories were lost, each that is filled waits until it holds what all others hold
-    /// that are left. Keeps: quorum reads.
-    RECOVER_FROM_ALL,
-    /// A data directory that was declared lost is not talked to when it turns up later. Keeps: deletes stay
-    /// deleted.
-    REFUSE_DECLARED_LOST,
-    /// A data directory that lost data drops what the others have purged before it speaks again. Keeps: deletes
+    /// Purge votes count together only if all voters knew the same incarnations of all replicas. Protects: deletes
     /// stay deleted.
+    VOTES_OF_ONE_TIME,
+    /// A replica votes for a purge only if its clock covers all earlier events without a gap. Protects: deletes
+    /// stay deleted.
+    VOUCH_WITHOUT_GAPS,
+    /// A replica syncs the state for which it casts a purge vote, whatever the durability of the namespace.
+    /// Protects: deletes stay deleted.
+    VOUCH_IS_SYNCED,
+    /// A replica rejects a value that it once applied and has since dropped, unless it requested the value after
+    /// its last purge. Protects: deletes stay deleted.
+    REFUSE_SEEN_BEFORE,
+    /// A value that has ended only because of a sibling event is explicitly deleted before it is purged. Otherwise
+    /// the value could outlive that event on a replica that receives both again. Protects: deletes stay deleted.
+    DELETE_WHAT_HAS_ENDED,
+    /// After a recovery, each data directory that is being filled waits until it has the data of all remaining
+    /// directories. Protects: quorum reads.
+    RECOVER_FROM_ALL,
+    /// A data directory that was declared lost is rejected if it turns up later. Protects: deletes stay deleted.
+    REFUSE_DECLARED_LOST,
+    /// A replica that lost data drops the keys that the other replicas have purged before it serves again.
+    /// Protects: deletes stay deleted.
     WEED_AFTER_LOSS,
-    /// Events that nobody has are void only where their writer has ended: a living one would be silenced. Keeps:
-    /// availability.
+    /// Events that no replica has are declared void only if their writer's incarnation has ended. Otherwise the new
+    /// events of a live writer would be ignored. Protects: availability.
     VOID_WHAT_HAS_ENDED,
-    /// Events are declared void only when every replica says that it has none of them. Keeps: quorum reads.
+    /// Events are declared void only when every replica reports that it has none of them. Protects: quorum reads.
     VOID_NEEDS_ALL,
-    /// Events are declared void only when their writer has no row of them left, and no node keeps anything for
-    /// the replicas. Keeps: quorum reads.
+    /// Events are declared void only when their writer has no row with them left, and no fallback node holds rows
+    /// for the replicas. Protects: quorum reads.
     VOID_WHAT_IS_NOWHERE,
-    /// A cluster is formed only when every declared node has durably voted for it. Keeps: identity.
+    /// A cluster is formed only when every configured node has durably voted for it. Protects: identity.
     FORMATION_NEEDS_ALL,
-    /// A data directory votes once: having voted, or having seen a cluster that counts another data directory
-    /// in its place, it does not help to form a second one. Keeps: identity.
+    /// A data directory does not help to form a second cluster after it has voted, or after it has seen a cluster
+    /// that has another data directory under its name. Protects: identity.
     BLANK_DOES_NOT_VOTE_IN_FORMED,
-    /// A node that could form a cluster by itself first listens for members of a cluster that already has its name,
-    /// and stops if one reaches it later. Keeps: identity.
+    /// A node that could form a cluster by itself first waits for messages from a cluster that already has its
+    /// name. It stops if such a message arrives later. Protects: identity.
     FOUNDER_HEEDS_MEMBERS,
-    /// What gossip brings of a node is taken over only if it is newer than what is known of it.
+    /// A gossip report about a node is adopted only if it is newer than the known report.
     NEWEST_REPORT_WINS,
-    /// A node that hears what an earlier process of it said goes on beyond that: else nobody believes the new
-    /// one.
+    /// A node that receives a gossip report from one of its earlier processes continues with a higher version.
+    /// Otherwise other nodes would ignore its new reports.
     OUTDO_OWN_PAST,
-    /// What another node tells of users is merged with what is known: else an old message brings back a deleted
-    /// user.
+    /// The users that another node sends are merged with the known users. Otherwise an old message would bring back
+    /// a deleted user.
     MERGE_USERS,
-    /// A sync of the log covers every file that was written to since the last one. Keeps: durability.
+    /// A sync of the log covers every file that was written since the last sync. Protects: durability.
     SYNC_EVERY_SEGMENT,
-    /// After a failed write or sync the log takes nothing more: a second sync may succeed though the data is gone.
-    /// Keeps: durability.
+    /// After a failed write or sync, the log accepts no more records, because a second sync may succeed although
+    /// the data is gone. Protects: durability.
     STOP_AFTER_FAILURE,
-    /// What the log replays and may not have on the disk is written again before anybody acts on it. Keeps:
+    /// Replayed log records that may not be on disk yet are written again before they are used. Protects:
     /// durability.
     WRITE_AGAIN_AT_START,
-    /// Records that a power cut has torn the log before are not read when newer ones fill the gap.
+    /// Old records after a gap that a power failure left in the log are not read when newer records fill the gap.
     SKIP_LOST_RECORDS,
-    /// A record that was written whole and is damaged is not taken for the end of the log. Keeps: durability.
+    /// A corrupt record that was written completely is not mistaken for the end of the log. Protects: durability.
     REFUSE_DAMAGED_END,
-    /// The log does not end before what a later record calls synced. Keeps: durability.
+    /// The log must not end before a position that a later record reports as synced. Protects: durability.
     HEED_LATER_RECORDS,
-    /// A file of the log is written over only once the list of segments has dropped it. Keeps: durability.
+    /// A log file is overwritten only after it has been removed from the list of segments. Protects: durability.
     LIST_SEGMENTS_FIRST,
-    /// A replica of a log tells its vote when that is on disk: else it may vote twice in a term.
+    /// A Raft replica sends its vote only after the vote is on disk. Otherwise it could vote twice in a term.
     VOTE_IS_SYNCED,
-    /// A follower acknowledges entries when they are on disk.
+    /// A follower acknowledges entries only after they are on disk.
     APPEND_IS_SYNCED,
-    /// A leader counts who has an entry only for entries of its own term; earlier ones are committed with them.
+    /// A leader commits only entries of its own term by counting replicas. Earlier entries are committed along with
+    /// them.
     COMMIT_OWN_TERM,
-    /// A follower removes entries only where the leader has one of another term in their place.
+    /// A follower truncates its log only where the leader has an entry of another term at the same index.
     CUT_WHERE_TERMS_DIFFER,
-    /// A restarted leader follows until it is elected again.
+    /// A restarted leader is a follower until it is elected again.
     FOLLOW_AFTER_RESTART,
-    /// A leader answers a read when a majority has confirmed that it still leads.
+    /// A leader replies to a read only after a majority has confirmed that it is still the leader.
     CONFIRM_READS,
-    /// A leader answers when all that the command has seen is committed.
+    /// A leader replies to a command only after all changes that the command has seen are committed.
     ANSWER_WHAT_IS_COMMITTED,
-    /// The log has the answers to commands that may be sent again, so that they run once.
+    /// The log contains the replies to commands that may be retried, so that they are executed only once.
     REMEMBER_RESULTS,
-    /// A command runs when the one before it on its connection has run.
+    /// A command is executed only after the previous command on its connection.
     KEEP_ORDER_OF_CONNECTION,
-    /// With a command that changes something the log has the answers to those before it on its connection.
+    /// When a command changes data, the replies to the earlier commands on its connection are logged with it.
     LOG_EARLIER_ANSWERS,
-    /// A leader runs a command once in its term. If the command is sent again, it gets the same reply.
+    /// A leader executes a command only once in its term. A retry gets the same reply.
     RUN_ONCE_PER_TERM,
-    /// A command that follows a resent one on its connection is logged, so the resent one cannot run after it.
+    /// A command that follows a resent command on its connection is logged, so that the resent command cannot be
+    /// executed after it.
     LOG_BEHIND_RESENT,
-    /// After a timeout the next commands of the node are logged, so the abandoned one cannot run after them.
+    /// After a timeout, the node's next commands are logged, so that the abandoned command cannot be executed after
+    /// them.
     FENCE_AFTER_TIMEOUT,
-    /// A replica whose disk may have forgotten a vote gives none until it has fetched all rows.
+    /// A replica whose disk may have lost a vote does not vote until it has fetched all rows.
     BLANK_REPLICA_GIVES_NO_VOTE,
-    /// It gets rows when a majority without it holds an entry that was appended since it asked.
+    /// Such a replica gets the rows only when a majority without it holds an entry that was appended after its
+    /// request.
     FILL_AFTER_MAJORITY,
-    /// A replay leaves no entry of an earlier term behind the rows: else the replica votes for who lacks some.
+    /// After a replay, no entry of an earlier term follows the position of the stored rows. Otherwise the replica
+    /// could vote for a candidate that lacks some of them.
     REPLAY_NO_OLDER_TERM,
-    /// The time of a blocking command ends between two attempts: else an element is taken for who was told nil.
+    /// A blocking command times out only between two attempts. Otherwise an element could be removed for a client
+    /// that got nil.
     END_WAIT_BETWEEN_ATTEMPTS,
-    /// A node tells its subscribers once of an entry that two leaders announce.
+    /// A node notifies its subscribers only once of an entry that two leaders announce.
     ANNOUNCE_ONCE,
-    /// An acceptor of a register refuses ballots before the one that it has promised.
+    /// An acceptor rejects ballots below the ballot that it has promised.
     KEEP_PROMISE,
-    /// A proposer takes over the latest value that one of its majority has accepted.
+    /// A proposer adopts the latest value that any acceptor in its majority has accepted.
     PROPOSE_WHAT_MAY_BE_CHOSEN,
 
-    /// In the joint stage of a move a quorum is one of the old and of the new list.
+    /// In the joint stage of a move, an operation needs a quorum of both the old and the new replica list.
     ASK_BOTH_LISTS,
 
-    /// A replica refuses what was asked under another epoch than its own.
+    /// A replica rejects a request whose epoch differs from its own.
     REFUSE_OTHER_EPOCH,
 
-    /// A joining replica catches up with N - min(W, R) + 1 old ones in the joint stage.
+    /// In the joint stage, a joining replica catches up with N - min(W, R) + 1 of the old replicas.
     FILL_FROM_ENOUGH,
 
-    /// It fetches all rows, whatever its clock covers from earlier times.
+    /// A joining replica fetches all rows, even if its clock still covers events from an earlier time as a replica.
     FILL_FROM_SCRATCH,
 
-    /// From then on it does not claim that earlier operations were never carried out.
+    /// A replica that has joined does not claim that operations from before its join were never executed.
     FORGET_BEFORE_JOINING,
 
-    /// A joining replica of a log has an entry that was committed in the current stage of its move.
+    /// A joining Raft replica has caught up only when it has an entry that was committed in the current stage of
+    /// its move.
     COMMIT_WHILE_MOVING,
 
     /// Heartbeats count the records of the Raft log as progress, so that other nodes notice a disk that was rolled
     /// back.
     REPORT_RAFT_PROGRESS,
 
-    /// A leader tells a follower whose log is shorter than what it has acknowledged, and that follower stops.
+    /// A leader notifies a follower whose log is shorter than the follower has acknowledged, and that follower
+    /// stops.
     NOTICE_SHRUNK_LOG,
 
     /// An idle Raft group does not keep the node's log from being released.
@@ -256,150 +274,171 @@ public enum Safeguard {
     /// The log is released only after the flush of the rows has ended, not when it begins.
     RELEASE_AFTER_FLUSH,
 
-    /// A steward whose disk may have forgotten a promise gives none until others have decided an epoch for it.
+    /// A steward whose disk may have lost a promise makes no promises until the other stewards have decided an
+    /// epoch without it.
     BLANK_STEWARD_IS_SILENT,
 
-    /// Only a replica tells others which events they lack: the clock of a former one covers rows that it has
-    /// dropped.
+    /// Only a current replica tells other replicas which events they lack. The clock of a former replica covers
+    /// rows that it has dropped.
     FETCH_FROM_REPLICAS,
 
-    /// A replica that a recovery has filled needs the votes of all that are left, until it has the leader's whole
-    /// log.
+    /// A replica that was filled in a recovery needs the votes of all remaining replicas, until it has the leader's
+    /// whole log.
     FILLED_NEEDS_ALL_VOTES,
-    /// A candidate counts the vote of a replica that a recovery is filling only together with the votes of all that
-    /// are left. Otherwise an empty replica could elect one that lacks committed entries. Keeps: durability.
+    /// A candidate counts the vote of a replica that is being filled in a recovery only together with the votes of
+    /// all remaining replicas. Otherwise an empty replica could elect a leader that lacks committed entries.
+    /// Protects: durability.
     PROVISIONAL_VOTE_NEEDS_ALL,
 
-    /// A data directory that lost data is whole only when as many replicas were asked as it took, at that time, to
-    /// drop what was purged. That number falls when N or a quorum changes. Keeps: deletes stay deleted.
+    /// A replica that lost data is complete only if it has asked as many replicas for purged keys as were required
+    /// at that time. That number falls when N or a quorum changes. Protects: deletes stay deleted.
     WEED_WITH_ENOUGH,
 
-    /// A data directory that lost data takes no comparison of keys for agreement, unless what the peer has purged
-    /// is gone from it: keys that are written meanwhile pass as equal. Keeps: deletes stay deleted.
+    /// A replica that lost data treats a comparison of keys as agreement only after it has dropped the keys that
+    /// the peer has purged. Keys that are written during the comparison would otherwise pass as equal. Protects:
+    /// deletes stay deleted.
     AGREE_WHEN_WEEDED,
 
-    /// A fencing token exceeds the last one of its group, whatever the clock says. Keeps: no token is issued twice.
+    /// A fencing token exceeds the last token of its group, regardless of the clock. Protects: no token is issued
+    /// twice.
     TOKEN_EXCEEDS_LAST,
 
-    /// A fencing token is at least the time in microseconds. Keeps: tokens grow after the counter was lost.
+    /// A fencing token is at least the current time in microseconds. Protects: tokens grow even after the counter
+    /// was lost.
     TOKEN_FOLLOWS_TIME,
 
-    /// A restore raises the tokens at all replicas of a Paxos group. Keeps: no proposer issues a lower token later.
+    /// A restore raises the token counter on all replicas of a Paxos group. Protects: no proposer issues a lower
+    /// token later.
     RAISE_AT_ALL_REPLICAS,
 
-    /// A key refuses a fenced command whose token is below one that it has seen. Keeps: no stale write is accepted.
+    /// A key rejects a fenced command whose token is below a token that it has seen. Protects: no stale write is
+    /// accepted.
     REFUSE_STALE_TOKEN,
 
-    /// An operation is refused if its id has reached a higher sequence number. Keeps: a retry takes effect once.
+    /// An operation is rejected if its id has already been used with a higher sequence number. Protects: a retry
+    /// takes effect once.
     REFUSE_SUPERSEDED,
 
-    /// The reply of a sequenced operation is stored even if it has failed or changed nothing. Otherwise a delayed copy
-    /// could succeed. Keeps: refused means not executed.
+    /// The reply of a sequenced operation is stored even if the operation has failed or changed nothing. Otherwise
+    /// a delayed copy could succeed. Protects: a rejected operation is not executed.
     REMEMBER_WITHOUT_EFFECT,
 
-    /// A replica creates no event for a key whose namespace is being added, changes its protocol, or has a leader.
-    /// A late write would be hidden by the change. Keeps: acknowledged writes stay.
+    /// A leaderless replica creates no event for a key whose namespace is being added, changes its protocol, or has
+    /// a leader. The change would hide such a late write. Protects: acknowledged writes are kept.
     REFUSE_RESERVED_KEYS,
 
-    /// A leader lists no keys while a write to a reserved key is not committed. The search for such keys would miss
-    /// it. Keeps: acknowledged writes stay.
+    /// A leader lists no keys while a write to a reserved key is uncommitted. The search for such keys would miss
+    /// that write. Protects: acknowledged writes are kept.
     SEARCH_AFTER_WRITES,
 
-    /// A session does not go on without a write that it has seen, while a former replica may still hand that over.
+    /// A session does not continue without a write that it has seen, as long as a former replica may still hand
+    /// that write over.
     WAIT_FOR_LEAVING_REPLICA,
 
-    /// A leader appends its open batch before the entry of a new epoch, since its answers count on the next place.
+    /// A leader appends its open batch before the entry of a new epoch, because the batch's replies assume the next
+    /// log index.
     END_BATCH_BEFORE_EPOCH,
 
-    /// A replica that has asked for a further page of rows takes none once its log has gone on: it may be older.
+    /// A replica that has requested a further page of rows rejects the page once its log has advanced, because the
+    /// page may be older than the log.
     REFUSE_PAGE_BEHIND_LOG,
 
-    /// A command that changes a locked key waits, even if it has not read the key. Keeps: serializability.
+    /// A command that changes a locked key waits, even if it has not read the key. Protects: serializability.
     WRITE_WAITS_FOR_LOCK,
 
-    /// A command that reads a prepared key waits, since the writer may have its reply already. Keeps: real-time
-    /// order.
+    /// A command that reads a key of a prepared transaction waits, because the writer may already have its reply.
+    /// Protects: real-time order.
     READ_WAITS_FOR_PREPARED,
 
-    /// A listing waits for the prepared transactions that add or remove keys. Keeps: real-time order.
+    /// A listing of keys waits for the prepared transactions that add or remove keys. Protects: real-time order.
     LIST_WAITS_FOR_PREPARED,
 
-    /// A transaction also locks the keys that it only reads. Keeps: serializability.
+    /// A transaction also locks the keys that it only reads. Protects: serializability.
     LOCK_READ_KEYS,
 
-    /// A transaction that reads without locks checks that no key has changed since it began. Keeps:
+    /// A transaction that reads without locks checks that no key has changed since it began. Protects:
     /// serializability.
     VALIDATE_READS,
 
-    /// That check includes the keys that a script or `SORT` reads without naming them. Keeps: serializability.
+    /// The check of [#VALIDATE_READS] includes the keys that a script or `SORT` reads without naming them.
+    /// Protects: serializability.
     VALIDATE_UNDECLARED_READS,
 
-    /// All groups execute a transaction at the same time. Keeps: keys expire in order within a transaction.
+    /// All groups use the same timestamp for a transaction. Protects: keys expire in order within a transaction.
     ONE_TRANSACTION_TIME,
 
-    /// A group advances its time to that of a transaction. Keeps: the same for the next transaction.
+    /// A group advances its time to the timestamp of a transaction. Protects: keys expire in order from one
+    /// transaction to the next.
     ADOPT_TRANSACTION_TIME,
 
-    /// A script that uses a key of another group aborts its whole transaction. Keeps: atomicity.
+    /// A script that uses a key of another group aborts its whole transaction. Protects: atomicity.
     ABORT_FOR_FOREIGN_KEY,
 
-    /// The version of an absent key is a committed log index, which no later leader uses again. Keeps: `WATCH`.
+    /// The version of an absent key is a committed log index, which no later leader reuses. Protects: `WATCH`.
     WATCH_COMMITTED_INDEX,
 
-    /// During a flush, a command deletes an old key instead of reading it. Keeps: no old data survives a flush.
+    /// During a flush, a command deletes an old key instead of reading it. Protects: no old data survives a flush.
     FLUSH_HIDES_OLD_KEYS,
 
-    /// No transaction across groups is open while a flush marks the old keys. Keeps: the same across groups.
+    /// No transaction across groups is open while a flush marks the old keys. Protects: no old data survives a
+    /// flush across groups.
     FLUSH_HOLDS_TRANSACTIONS,
 
-    /// A participant that says that it has not prepared a transaction never prepares it later. Keeps: atomicity.
+    /// A participant that has reported a transaction as not prepared never prepares it later. Protects: atomicity.
     REFUSE_LATE_PREPARE,
 
-    /// A node finishes the transaction of another one only as its home group has decided. Without this rule it goes
-    /// by its timeout, as in Skeen's three-phase commit. Keeps: atomicity.
+    /// A node finishes another node's transaction only according to the decision of the home group, which is the
+    /// group that logs the decision. Without this rule the node decides by a timeout, as in Skeen's three-phase
+    /// commit. Protects: atomicity.
     DECIDE_AT_HOME,
 
-    /// A two-phase coordinator that has proposed an abort reports it only if that step has dropped the transaction. A
-    /// home group without the transaction may have forgotten an operator's commit. Keeps: a refused command has no
-    /// effect.
+    /// A two-phase coordinator that has proposed an abort reports the abort only if that step has dropped the
+    /// transaction. A home group that does not have the transaction may have forgotten an operator's commit.
+    /// Protects: a rejected command has no effect.
     PROVE_ABORT,
 
-    /// The home group keeps a decision until all participants have applied it. Keeps: atomicity.
+    /// The home group keeps a decision until all participants have applied it. Protects: atomicity.
     KEEP_DECISION,
 
-    /// No group applies a commit between the two rounds of a backup's cut. Keeps: whole transactions in backups.
+    /// No group applies a commit between the two rounds of a backup's consistent cut. Protects: backups contain
+    /// whole transactions.
     HOLD_COMMITS_FOR_CUT,
 
-    /// The coordinator of a two-phase commit replies only when the decision is on its disk. Keeps: durability.
+    /// The coordinator of a two-phase commit replies only when the decision is on its disk. Protects: durability.
     DECISION_IS_SYNCED,
 
-    /// A coordinator presumes an abort only if it has lost no data since it began the transaction. Keeps:
+    /// A coordinator presumes an abort only if it has lost no data since it began the transaction. Protects:
     /// durability.
     PRESUME_ABORT_IN_OWN_LINEAGE,
 
-    /// A transaction takes its page numbers when it prepares, not when it commits. Keeps: collections stay intact.
+    /// A transaction allocates the page numbers of collections when it prepares, not when it commits. Protects:
+    /// collections stay intact.
     TAKE_PAGE_NUMBERS_AT_PREPARE,
-    /// A Paxos read is answered only when a majority holds the same ballot. Keeps: linearizability.
+    /// A Paxos read replies only when a majority holds the same ballot. Protects: linearizability.
     READ_FROM_MAJORITY,
-    /// A proposer has the value that its prepare has found accepted again before it answers. Keeps: linearizability.
+    /// If a proposer's prepare finds an accepted value, the proposer gets that value accepted again before it
+    /// replies. Protects: linearizability.
     DECIDE_WHAT_WAS_FOUND,
-    /// After a restart an acceptor refuses all ballots that it may have promised. Keeps: durability.
+    /// After a restart, an acceptor rejects all ballots that it may have promised. Protects: durability.
     PROMISE_OUTLIVES_PROCESS,
-    /// An acceptor that has purged a register refuses the ballots up to its last one. Keeps: deletes stay deleted.
+    /// An acceptor that has purged a register rejects all ballots up to the register's last ballot. Protects:
+    /// deletes stay deleted.
     PURGE_RAISES_FLOOR,
-    /// A group keeps the command numbers and the fencing token of a purged register. Keeps: at most once.
+    /// A group keeps the command numbers and the fencing token of a purged register. Protects: at most once.
     REMEMBER_PURGED,
-    /// A replica copies a register only if a majority holds it. Keeps: linearizability.
+    /// A replica copies a register only if a majority holds it. Protects: linearizability.
     COPY_ONLY_CHOSEN,
-    /// A majority refuses all earlier ballots before a replica is filled, which may have forgotten promises. Keeps:
-    /// durability.
+    /// Before a replica is filled, a majority must reject all earlier ballots, because that replica may have lost
+    /// promises. Protects: durability.
     NEW_ERA_BEFORE_FILL,
-    /// A node invalidates all cached keys when it has missed a change. Keeps: bounded staleness.
+    /// A node invalidates all keys that its clients cache when it has missed a change. Protects: bounded staleness.
     RESET_AFTER_GAP,
-    /// A node invalidates all cached keys once a second while a member does not answer. Keeps: bounded staleness.
+    /// A node invalidates all keys that its clients cache once a second while a member does not reply. Protects:
+    /// bounded staleness.
     RESET_WHILE_SILENT,
-    /// A key that changes during a read is invalidated after the reply. Keeps: bounded staleness.
+    /// A key that changes during a read is invalidated after the reply. Protects: bounded staleness.
     INVALIDATE_AFTER_REPLY,
-    /// A client that can store a reply after its invalidation gets the invalidation twice. Keeps: bounded staleness.
+    /// A client that might store a reply after its invalidation gets the invalidation twice. Protects: bounded
+    /// staleness.
     REPEAT_INVALIDATION
 }

@@ -5,7 +5,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/// The set of active safeguards. Immutable.
+/// The set of enabled [Safeguard]s. Immutable.
 public final class Safeguards {
 
     /// All safeguards, as in production.
@@ -17,7 +17,8 @@ public final class Safeguards {
         this.on = Collections.unmodifiableSet(on);
     }
 
-    /// All except these. For tests only; an architecture rule keeps production code from calling it.
+    /// Returns all safeguards except `off`. For tests only; an architecture rule keeps production code from calling
+    /// it.
     public static Safeguards without(Safeguard... off) {
         EnumSet<Safeguard> rest = EnumSet.allOf(Safeguard.class);
         List.of(off).forEach(rest::remove);

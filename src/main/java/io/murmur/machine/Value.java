@@ -3,7 +3,7 @@ package io.murmur.machine;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// Bytes that a user stored. Immutable and thread-safe.
+/// The bytes of a value that a user stored. Immutable and thread-safe.
 public final class Value implements Comparable<Value> {
 
     public static final Value EMPTY = new Value(new byte[0]);
@@ -23,7 +23,7 @@ public final class Value implements Comparable<Value> {
         return ofOwned(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /// The bytes without a copy. The caller must not change them.
+    /// Returns the bytes without a copy. The caller must not change them.
     public byte[] bytes() {
         return bytes;
     }

@@ -6,22 +6,22 @@ import java.util.Locale;
 public enum DropReason {
     /// The sender belongs to another cluster, or to none.
     FOREIGN_CLUSTER,
-    /// It is for another node, or for another incarnation or process of this one.
+    /// The frame is for another node, or for another incarnation or process of this node.
     WRONG_TARGET,
-    /// It has no target or no cluster, but contains messages that need them.
+    /// The frame has no target or no cluster, but contains messages that need them.
     NOT_A_GREETING,
-    /// It has a newer format.
+    /// The frame has a newer format.
     NEWER_FORMAT,
-    /// It contains an unknown message that must not be ignored.
+    /// The frame contains an unknown message that must not be ignored.
     UNKNOWN_REQUIRED,
-    /// It is too large, or contains too many messages.
+    /// The frame is too large, or contains too many messages.
     OVER_LIMIT,
-    /// Its checksum is wrong.
+    /// The frame's checksum is wrong.
     BAD_CHECKSUM,
-    /// Its bytes are not a frame.
+    /// The bytes are not a valid frame.
     MALFORMED;
 
-    /// The name in metrics and status.
+    /// Returns the name that metrics and the status use.
     public String text() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -4,8 +4,8 @@ import java.util.List;
 
 /// The result of encoding a batch of messages.
 ///
-/// @param frames in the order of the messages, to be sent in this order
-/// @param oversized messages that do not fit into a frame, and were not encoded
+/// @param frames the frames, which must be sent in this order to keep the order of the messages
+/// @param oversized the messages that do not fit into a frame, and were not encoded
 public record EncodedBatch(List<Frame> frames, List<FramedMessage> oversized) {
     public EncodedBatch {
         frames = List.copyOf(frames);

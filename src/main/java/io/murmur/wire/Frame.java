@@ -2,7 +2,8 @@ package io.murmur.wire;
 
 import java.util.Arrays;
 
-/// The bytes of a frame. Immutable and thread-safe. [FrameDecoder] checks whether they are valid.
+/// The bytes of a frame, which is a batch of messages from one node to another. Immutable and thread-safe.
+/// [FrameDecoder] checks whether the bytes are valid.
 public final class Frame {
 
     private final byte[] bytes;
@@ -16,7 +17,7 @@ public final class Frame {
         return new Frame(bytes);
     }
 
-    /// The bytes without a copy. The caller must not change them.
+    /// Returns the bytes without a copy. The caller must not change them.
     public byte[] bytes() {
         return bytes;
     }

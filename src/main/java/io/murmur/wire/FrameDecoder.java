@@ -12,29 +12,31 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// Judges and reads frames for one node in one cluster: the only way bytes of other nodes become messages.
+/// Validates and decodes the frames that a node receives. It is the only way in which bytes from other nodes become
+/// messages.
 ///
-/// Order of the questions: format, checksum, cluster, target, then section by section. A frame is taken whole
-/// or not at all. No bytes make it throw. Not thread-safe: one per reader of frames; a new one when the node
-/// joins a cluster.
+/// It checks the format, the checksum, the cluster and the target, in this order, and then decodes each section. A
+/// frame is accepted as a whole or dropped as a whole. Invalid bytes never cause an exception.
+///
+/// Not thread-safe. Each reader of frames has its own decoder, and creates a new one when the node joins a cluster.
 public final class FrameDecoder {
 
-    /// What became of a frame.
+    /// The result of decoding a frame.
     public sealed interface Result {}
 
-    /// The frame is for this node.
+    /// The frame is valid, and is meant for this node.
     ///
-    /// @param skipped sections of unknown kinds that need not be known
+    /// @param skipped the number of optional sections that were skipped because their kind is unknown
     public record Decoded(FrameHeader header, List<FramedMessage> messages, int skipped) implements Result {
         public Decoded {
             messages = List.copyOf(messages);
         }
     }
 
-    /// The frame was not taken.
+    /// The frame was dropped.
     ///
-    /// @param header who sent it and to whom, if that much could be trusted
-    /// @param detail a sentence for the log
+    /// @param header the frame's header; null if it could not be read or trusted
+    /// @param detail a message for the log
     public record Dropped(DropReason reason, @Nullable FrameHeader header, String detail) implements Result {}
 
     private static final int PREAMBLE_BYTES = 6;
@@ -44,8 +46,11 @@ public final class FrameDecoder {
     private final EnvelopeCheck check;
     private final CRC32C checksum = new CRC32C();
 
-    /// @param cluster this node's cluster, [ClusterId#NONE] if it has none: then only greetings are taken
-    /// @param check knows this node's incarnation and boot
+    /// Creates a decoder.
+    ///
+    /// @param cluster this node's cluster. With [ClusterId#NONE], only greetings are accepted (see
+    ///     [FrameHeader#isGreeting])
+    /// @param check compares a frame's target with this node's incarnation and boot number
     public FrameDecoder(FrameLimits limits, ClusterId cluster, EnvelopeCheck check) {
         this.limits = limits;
         this.cluster = cluster;
@@ -74,8 +79,8 @@ public final class FrameDecoder {
         }
     }
 
-    /// What can be said before anything is read. The format comes first: a newer one may put its checksum
-    /// elsewhere.
+    /// Checks the format, length and checksum of a frame, and returns null if they are valid. The format is checked
+    /// first, because a newer format may have its checksum elsewhere.
     private @Nullable Dropped damageOf(Frame frame) {
         byte[] bytes = frame.bytes();
         int length = bytes.length;
@@ -101,7 +106,8 @@ public final class FrameDecoder {
                 : new Dropped(DropReason.BAD_CHECKSUM, null, "the checksum of a frame does not fit its bytes");
     }
 
-    /// Whether the frame reached a node it was not meant for, or one that does not take so much.
+    /// Checks that the frame is meant for this process and does not have too many messages. Returns null if it
+    /// passes.
     private @Nullable Dropped misledBy(FrameHeader header, int sections) {
         Peer target = header.target();
         if (target != null && !header.cluster().equals(cluster)) {

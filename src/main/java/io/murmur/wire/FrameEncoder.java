@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/// Turns what one drained mailbox has for one node into as few frames as the limits allow, without waiting for more.
+/// Encodes a batch of messages for one node into as few frames as the limits allow. It never waits for more messages.
 ///
-/// Reuses its buffer: one array per frame is all that is allocated for bytes. Not thread-safe.
+/// The encoder reuses its buffer, so it allocates only one byte array per frame. Not thread-safe.
 public final class FrameEncoder {
 
     static final int FORMAT = 1;
@@ -31,7 +31,7 @@ public final class FrameEncoder {
         this.limits = limits;
     }
 
-    /// Encodes `messages`, in their order, for the node that `header` names. No messages, no frames.
+    /// Encodes `messages`, in their order, for the node that `header` names. An empty list gives no frames.
     public EncodedBatch encode(FrameHeader header, List<FramedMessage> messages) {
         List<Frame> frames = new ArrayList<>(1);
         List<FramedMessage> oversized = new ArrayList<>(0);
@@ -56,7 +56,7 @@ public final class FrameEncoder {
     private static MessageKind kindOf(FramedMessage message, FrameHeader header) {
         MessageKind kind = MessageKind.of(message.message());
         Invariant.check(
-                kind.audience() == Audience.ANYONE || !header.isGreeting(), () -> "a greeting carries no " + kind);
+                kind.audience() == Audience.ANYONE || !header.isGreeting(), () -> "a greeting must not carry " + kind);
         return kind;
     }
 
@@ -67,7 +67,8 @@ public final class FrameEncoder {
         end = out.size();
     }
 
-    /// Whether the frame still had room. If not, only what stands before `end` may be sealed.
+    /// Appends a message, and returns whether it fits into the frame. If it does not, only the bytes before `end`
+    /// are valid.
     private boolean append(FramedMessage message, MessageKind kind) {
         if (sections == limits.messagesMax()) {
             return false;
@@ -94,7 +95,7 @@ public final class FrameEncoder {
         frames.add(Frame.ofOwned(bytes));
     }
 
-    /// One huge message must not keep its memory for ever.
+    /// Replaces an oversized buffer, so that one huge message does not hold its memory forever.
     private void giveBackBuffer() {
         if (out.capacity() > 2 * (long) limits.frameBytesMax()) {
             out = new BytesWriter(BUFFER_BYTES);

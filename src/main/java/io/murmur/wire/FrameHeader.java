@@ -7,20 +7,21 @@ import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.machine.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/// What a frame says about itself, for all of its messages.
+/// The header of a frame, which applies to all of its messages.
 ///
-/// @param cluster the sender's cluster, [ClusterId#NONE] if it has none yet
-/// @param sender the node that made the frame
-/// @param target the node it is for, as the sender knows it; null for a greeting: whoever listens at the address
-/// @param settingsVersion the version of the namespaces' settings the sender works with
-/// @param hybridTime reading of the sender's hybrid clock, see [io.murmur.leaderless.version.HybridTime]
+/// @param cluster the sender's cluster; [ClusterId#NONE] if it has none yet
+/// @param sender the node that created the frame
+/// @param target the intended receiver, as the sender knows it; null if the frame is for any process at the address
+/// @param settingsVersion the version of the namespace settings that the sender uses
+/// @param hybridTime the sender's hybrid clock, see [io.murmur.leaderless.version.HybridTime]
 public record FrameHeader(
         ClusterId cluster, Peer sender, @Nullable Peer target, long settingsVersion, long hybridTime) {
 
     static final int FLAG_TARGET = 1;
     static final int FLAGS_KNOWN = FLAG_TARGET;
 
-    /// Whether only messages for [io.murmur.wire.message.Audience#ANYONE] may be in the frame.
+    /// Returns whether the frame is a *greeting*: it has no target or no cluster. A greeting may contain only
+    /// messages for [io.murmur.wire.message.Audience#ANYONE].
     public boolean isGreeting() {
         return target == null || cluster.isNone();
     }

@@ -18,7 +18,8 @@ public record FrameOutline(NodeId sender, List<MessageKind> kinds, int linkPort)
         kinds = List.copyOf(kinds);
     }
 
-    /// Reads the frame in a part of `bytes`; null if there is none. It does not verify the checksum.
+    /// Reads the frame in a range of `bytes`, or returns null if the range is not a frame. The checksum is not
+    /// verified.
     public static @Nullable FrameOutline of(byte[] bytes, int offset, int length) {
         try {
             BytesReader in = new BytesReader(bytes, offset, length);

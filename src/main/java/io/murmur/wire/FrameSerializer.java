@@ -5,13 +5,13 @@ import java.nio.ByteBuffer;
 import org.apache.pekko.serialization.ByteBufferSerializer;
 import org.apache.pekko.serialization.SerializerWithStringManifest;
 
-/// The Pekko serializer for frames: copies their bytes into and out of Artery's buffer.
+/// The Pekko serializer for frames. It copies their bytes into and out of Artery's buffer.
 ///
-/// It does not check them. The actor that decodes frames drops and counts invalid ones. To be configured for [Frame]
-/// only.
+/// It does not validate the bytes. The actor that decodes frames drops and counts the invalid ones. It must be
+/// configured only for [Frame].
 public final class FrameSerializer extends SerializerWithStringManifest implements ByteBufferSerializer {
 
-    /// Unique among all serializers of the actor system, and never changed. Pekko reserves 0 to 40.
+    /// The serializer's id, which must be unique in the actor system and must never change. Pekko reserves 0 to 40.
     public static final int IDENTIFIER = 7355;
 
     private static final String MANIFEST = "F";
@@ -58,7 +58,7 @@ public final class FrameSerializer extends SerializerWithStringManifest implemen
         throw new IllegalArgumentException("only frames are sent, not " + message.getClass());
     }
 
-    /// Pekko drops and logs the message, and keeps the connection.
+    /// Throws if the manifest is unknown. Pekko then drops and logs the message, and keeps the connection.
     private static void requireKnown(String manifest) throws NotSerializableException {
         if (!manifest.equals(MANIFEST)) {
             throw new NotSerializableException("no frame has the manifest " + manifest);

@@ -17,15 +17,15 @@ import io.murmur.machine.transfer.message.ChunkMessage;
 import io.murmur.machine.transfer.message.StopReason;
 import io.murmur.wire.message.MessageKind;
 
-/// Sends messages that do not fit into a frame ([EncodedBatch#oversized]) in pieces, and receives them. Uses limited
-/// memory. Not thread-safe: there is one instance for each node.
+/// Sends and receives, in pieces, the messages that do not fit into a frame ([EncodedBatch#oversized]). Its memory is
+/// limited. Each node has one instance, which is not thread-safe.
 ///
-/// Pieces are sent as [ChunkMessage]s in normal frames. A large message has the same encoding as in a frame; its
-/// remaining time is reduced by the duration of the transfer. If a sender without an answer offers the same message
-/// again during the transfer, it is not sent twice.
+/// The pieces are sent as [ChunkMessage]s in normal frames. A large message has the same encoding as in a frame, and
+/// its remaining time is reduced by the duration of the transfer. If a protocol retries a message while its transfer
+/// is still running, the message is not sent twice.
 public final class LargeMessages {
 
-    /// Maximum size of everything in a frame besides the piece: header, section, transfer, index, length, checksum.
+    /// The maximum overhead of a piece in a frame: header, section, transfer id, index, length and checksum.
     private static final int AROUND_PIECE_BYTES = 256;
 
     private static final int SCRATCH_BYTES = 16 * 1024;
@@ -36,7 +36,9 @@ public final class LargeMessages {
 
     private BytesWriter scratch = new BytesWriter(SCRATCH_BYTES);
 
-    /// @param boot boot number of this process, as its peers know it
+    /// Creates the sender and the receiver of a node.
+    ///
+    /// @param boot the boot number of this process, as its peers know it
     public LargeMessages(FrameLimits frames, TransferLimits limits, long boot) {
         int pieceBytesMax = frames.frameBytesMax() - AROUND_PIECE_BYTES;
         if (limits.pieceBytes() > pieceBytesMax) {
@@ -78,20 +80,20 @@ public final class LargeMessages {
         }
     }
 
-    /// Handles timeouts. To be called several times within [TransferLimits.Timeouts#resendMillis].
+    /// Handles timeouts. Must be called several times within [TransferLimits.Timeouts#resendMillis].
     public void tick(Now now, Outputs<TransferResult> out) {
         sender.tick(now, out);
         receiver.tick(now, out);
     }
 
-    /// Whether [#tick] must be called.
+    /// Returns whether [#tick] must be called.
     public boolean hasWork() {
         return sender.hasWork() || receiver.hasWork();
     }
 
-    /// Decodes a message that has arrived; it has the time that remains now.
+    /// Decodes a message that has arrived. Its timing has the time that remains after the transfer.
     ///
-    /// @throws MalformedBytes if this version cannot decode it
+    /// @throws MalformedBytes if this version cannot decode the message
     public static FramedMessage read(TransferResult.Arrived arrived) {
         BytesReader in = arrived.message().reader();
         int length = in.i32();

@@ -7,21 +7,21 @@ import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Message;
 import io.murmur.wire.message.MessageKind;
 
-/// The encoding of a message in a frame: length, tag, flags, timing, body.
+/// Encodes one message within a frame as a *section*: length, tag, flags, timing and body.
 ///
-/// Position and meaning of tag and flags never change, so that nodes can ignore or refuse unknown messages.
+/// The position and meaning of the tag and the flags never change, so that nodes can skip or reject unknown messages.
 final class Section {
 
-    /// A node that does not know this message must refuse the frame.
+    /// The flag that tells a node that does not know this message to drop the whole frame.
     static final int FLAG_REQUIRED = 1;
-    /// The remaining time follows the other times.
+    /// The flag that says that a remaining time follows the other times.
     static final int FLAG_LIMITED = 2;
     static final int FLAGS_KNOWN = FLAG_REQUIRED | FLAG_LIMITED;
 
-    /// Size of length, tag and flags.
+    /// The size of the length, the tag and the flags.
     static final int BYTES_MIN = Integer.BYTES + 2;
 
-    /// All before the body, and the correlation it begins with.
+    /// The maximum size of everything before the body, plus the correlation with which the body begins.
     static final int HEAD_BYTES_MAX = BYTES_MIN + 3 * 5 + Long.BYTES;
 
     private Section() {}
@@ -42,7 +42,7 @@ final class Section {
     /// A section without its body.
     ///
     /// @param correlation the first field of every body
-    /// @param bodyAt position of the body
+    /// @param bodyAt the offset of the body
     record Head(MessageKind kind, long correlation, int bodyAt) {}
 
     /// Decodes the beginning of a section that this node has encoded.
@@ -62,7 +62,7 @@ final class Section {
         return new Head(kind, in.i64(), bodyAt);
     }
 
-    /// Decodes timing and body, up to the end of `in`.
+    /// Decodes the timing and the body, up to the end of `in`.
     static FramedMessage read(MessageKind kind, int flags, BytesReader in) {
         int queueMicros = in.count(Integer.MAX_VALUE);
         int serviceMicros = in.count(Integer.MAX_VALUE);

@@ -1,15 +1,19 @@
-/// Frames: batches of protocol messages from one node to another, as bytes (`src/docs/formats.md`, "Frames").
+/// The encoding of frames, which are batches of protocol messages from one node to another (`src/docs/formats.md`,
+/// "Frames").
 ///
-/// A frame names its cluster, its sender and the one node it is for, each in its incarnation and boot; so it needs no
-/// reference to an actor and is judged by itself, wherever and however late it arrives.
+/// A frame names its cluster, its sender and its receiver, each node with its incarnation and boot number. It
+/// therefore needs no actor reference, and can be validated on its own, wherever and however late it arrives.
 ///
-/// Invariants: the first byte is the format, for ever; a frame is taken whole or not at all; bytes from outside
-/// never cause an exception, nor an allocation larger than a small multiple of the frame; equal messages give
-/// equal bytes.
+/// Invariants:
 ///
-/// Entry classes: [FrameEncoder], [FrameDecoder], [LargeMessages] for what fits into no frame, and
-/// [FrameSerializer], which hands frames to Pekko. What is not here: the bodies of messages
-/// (`io.murmur.wire.message`); who sends to whom, and when (`io.murmur.actor`).
+/// - The first byte is the format, in all versions.
+/// - A frame is accepted as a whole or dropped as a whole.
+/// - Received bytes never cause an exception, or an allocation larger than a small multiple of the frame.
+/// - Equal messages give equal bytes.
+///
+/// Start with [FrameEncoder] and [FrameDecoder]. [LargeMessages] handles messages that do not fit into a frame, and
+/// [FrameSerializer] passes frames to Pekko. `io.murmur.wire.message` encodes the bodies of messages, and
+/// `io.murmur.actor` decides when frames are sent.
 @NullMarked
 package io.murmur.wire;
 

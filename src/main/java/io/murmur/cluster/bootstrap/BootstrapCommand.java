@@ -7,19 +7,20 @@ import io.murmur.cluster.ring.ClusterId;
 /// The commands of [BootstrapDecider].
 public sealed interface BootstrapCommand {
 
-    /// The process has read the bootstrap record of its data directory. The first command, sent once.
+    /// The process has read the bootstrap record of its data directory. This is the first command, and it is sent
+    /// once.
     record Start() implements BootstrapCommand {}
 
-    /// Time has passed. Sent several times within the shortest round.
+    /// A timer tick. Ticks must arrive several times within the shortest round.
     record Tick() implements BootstrapCommand {}
 
-    /// Another node asks. The answer goes to the sender of the question with this `correlation`.
+    /// A request from another node has arrived. The reply carries `correlation`, which routes it to the sender.
     record Asked(long correlation, BootstrapMessage.Question question) implements BootstrapCommand {}
 
-    /// Another node has answered.
+    /// A reply from another node has arrived.
     record Answered(BootstrapMessage.Answer answer) implements BootstrapCommand {}
 
-    /// A member tells an epoch of its cluster, which this node has asked to join.
+    /// A member has sent an epoch of the cluster that this node has asked to join.
     record Admitted(FormedCluster formed) implements BootstrapCommand {}
 
     /// A member of `cluster` has sent a message from `address`, although this node may not belong to that cluster.

@@ -14,8 +14,10 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Reasons why a node without a cluster must not take the next step, as sentences that say what is wrong, where, and
-/// what to do. They follow from the answers of this round and the previous one. Used for one decision.
+/// Finds the conflicts that prevent a node without a cluster from taking its next bootstrap step.
+///
+/// The conflicts follow from the replies of other nodes in the current and the previous round. Each conflict is a
+/// message for the operator that says what is wrong, where, and what to do. An instance is used for one decision.
 final class BootstrapConflicts {
 
     private final Introduction self;
@@ -48,7 +50,8 @@ final class BootstrapConflicts {
         }
     }
 
-    /// This node may still join the cluster it voted for, whose settings were fixed by then.
+    /// Checks the configuration against this node's own vote. The node may still join the cluster that it voted for,
+    /// and the settings of that cluster were fixed at the time of the vote.
     private void judgeOwnVote() {
         switch (state.phase()) {
             case BootstrapPhase.Proposed(_, var agreed) ->
@@ -117,7 +120,7 @@ final class BootstrapConflicts {
         }
     }
 
-    /// The data directory that proposed the cluster must still exist.
+    /// Checks that the data directory that proposed the cluster still exists.
     private void judgeFormer(String voter, Proposal proposal) {
         NodeId proposerNow = proposal.proposer().equals(self.name()) ? self.node() : heardIdOf(proposal.proposer());
         if (proposerNow != null && !proposerNow.equals(proposal.proposerId())) {
@@ -189,7 +192,8 @@ final class BootstrapConflicts {
         }
     }
 
-    /// A data directory that has voted can join only the cluster it voted for.
+    /// Returns whether a data directory in `phase` may join `formed`. After a vote, it can join only the cluster that
+    /// it voted for.
     static boolean mayJoin(BootstrapPhase phase, FormedCluster formed) {
         return switch (phase) {
             case BootstrapPhase.Proposed(var proposal, _) ->
@@ -200,7 +204,7 @@ final class BootstrapConflicts {
         };
     }
 
-    /// The message for a new data directory in an existing cluster.
+    /// Returns the error message for a new data directory whose node name already belongs to a member of `cluster`.
     static String missing(Introduction self, ClusterId cluster, NodeId missing) {
         return "this data directory is blank and has the id " + self.node() + ", but in cluster " + cluster + " node "
                 + self.name() + " has the id " + missing + ". It owns nothing there and does not serve: bring back the"

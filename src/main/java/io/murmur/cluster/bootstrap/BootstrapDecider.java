@@ -16,30 +16,35 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Decides how a node joins its cluster. The package comment describes the protocol, and why it is safe.
+/// The state machine with which a node forms a new cluster or joins an existing one. `BootstrapActor` runs it. The
+/// package comment describes the protocol, and why it is safe.
 ///
-/// Transitions of the persistent phase, each with an event of its own:
+/// The persistent phase has these transitions, each with its own event:
 ///
-/// - Blank -> Proposed ([BootstrapEvent.ClusterProposed]): this node has the lowest name, and all others answered
+/// - Blank -> Proposed ([BootstrapEvent.ClusterProposed]): this node has the lowest name, and all other nodes replied
 ///   "blank" in this round.
-/// - Blank -> Voted ([BootstrapEvent.VoteCast]): the node with the lowest name answered "proposed" in this round, with
-///   the same terms.
-/// - Proposed -> Member ([BootstrapEvent.ClusterFormed]): all others answered "voted for this" in this round.
-/// - Blank, Voted, Barred -> Member ([BootstrapEvent.ClusterJoined]): a node answered whose cluster contains this data
-///   directory, or has admitted it. So does one that has left a cluster, and is admitted again.
-/// - Blank, Proposed -> Barred ([BootstrapEvent.ClusterSeen]): a node answered whose cluster has another data
-///   directory under this node's name.
+/// - Blank -> Voted ([BootstrapEvent.VoteCast]): the node with the lowest name replied "proposed" in this round, with
+///   the same [ClusterTerms].
+/// - Proposed -> Member ([BootstrapEvent.ClusterFormed]): all other nodes replied in this round that they voted for
+///   the proposal.
+/// - Blank, Voted, Barred -> Member ([BootstrapEvent.ClusterJoined]): another node replied with a cluster that
+///   contains this data directory, or a cluster has admitted this node. A node that has left a cluster and is
+///   admitted again records the same event.
+/// - Blank, Proposed -> Barred ([BootstrapEvent.ClusterSeen]): another node replied with a cluster that has a
+///   different data directory under this node's name.
 ///
-/// A node whose configuration names no other one has nobody to ask. It waits for calls first, and asks each caller
-/// for its cluster ([Founders]). Such an answer counts like that of a configured node. If it comes only after the node
-/// has formed a cluster, [BootstrapStatus.SecondCluster] is published.
+/// A node whose configuration names no other node cannot ask any peer. It first waits for *callers*: members of an
+/// existing cluster that send it messages. It asks each caller for its cluster (see [Founders]), and treats the reply
+/// like that of a configured node. If the reply arrives only after this node has formed a cluster, the decider
+/// publishes [BootstrapStatus.SecondCluster].
 ///
-/// Node ids are not known yet. So the receiver of a `Send` is the *position* of a configured name
-/// ([ClusterTerms#placeOf]). Its message is always a [BootstrapMessage.Question], which contains the name, too.
+/// Node ids are not known during the bootstrap. The receiver of a `Send` is therefore the *position* of a name in the
+/// configuration ([ClusterTerms#placeOf]). The message is always a [BootstrapMessage.Question], which also contains
+/// the name.
 public final class BootstrapDecider
         implements Decider<BootstrapState, BootstrapCommand, BootstrapEvent, BootstrapMessage.Answer> {
 
-    /// The name in a question to a caller. No node has it.
+    /// The receiver name in a request to a caller, whose real name is unknown. No node has this name.
     private static final String CALLER = "";
 
     private final Introduction self;
@@ -49,9 +54,11 @@ public final class BootstrapDecider
     private final RandomGenerator random;
     private final Safeguards safeguards;
 
-    /// @param asker this process
+    /// Creates a decider.
+    ///
+    /// @param asker the identity and the reply address of this process
     /// @param terms this node's configuration
-    /// @param random generates cluster ids and round numbers; unpredictable in production
+    /// @param random generates cluster ids and round numbers; must be unpredictable in production
     public BootstrapDecider(
             QuestionSender asker,
             ClusterTerms terms,
@@ -128,7 +135,7 @@ public final class BootstrapDecider
         };
     }
 
-    /// A description of `state` for people.
+    /// Returns the status of `state` that is shown to operators.
     public BootstrapStatus statusOf(BootstrapState state) {
         return outlookOn(state).status();
     }
@@ -146,7 +153,7 @@ public final class BootstrapDecider
         return new BootstrapView(self, terms, state, safeguards);
     }
 
-    /// Whether the node is still without a cluster, so that it needs ticks.
+    /// Returns whether the node is still forming or joining a cluster, and therefore needs ticks.
     public boolean isForming(BootstrapState state) {
         return outlookOn(state).isForming();
     }
@@ -176,7 +183,8 @@ public final class BootstrapDecider
                         name, self, draft.state().answers().round(), news, replyTo));
     }
 
-    /// A data directory that belongs to another name does not answer: it gave its earlier answers under that name.
+    /// Replies to another node's request. If the data directory belongs to another node name, no reply is sent,
+    /// because the directory's earlier replies were given under that name.
     private void answer(BootstrapDraft draft, long correlation, BootstrapMessage.Question question) {
         BootstrapState state = draft.state();
         if (!BootstrapView.isOwn(state.record(), self)) {
@@ -213,7 +221,7 @@ public final class BootstrapDecider
         }
     }
 
-    /// Begins or prolongs the wait of a node that would form a cluster by itself.
+    /// Starts or extends the wait for callers, if this node would otherwise form a cluster by itself.
     private void awaitCallers(BootstrapDraft draft, Now now) {
         if (terms.members().size() == 1
                 && draft.state().phase() instanceof BootstrapPhase.Blank
@@ -264,8 +272,8 @@ public final class BootstrapDecider
         }
     }
 
-    /// Takes all steps that are possible now; a cluster of one node takes two at once. After a step, the other nodes
-    /// are told.
+    /// Takes all steps that are currently possible. A cluster of one node takes two steps at once. After each step,
+    /// this node notifies the nodes that wait for it.
     private void advance(BootstrapDraft draft) {
         BootstrapEvent.Kept moved = next(draft.state());
         while (moved != null) {

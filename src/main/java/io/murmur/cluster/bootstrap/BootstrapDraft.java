@@ -22,7 +22,7 @@ final class BootstrapDraft {
         this.state = state;
     }
 
-    /// The state after all events so far.
+    /// Returns the state after all events recorded so far.
     BootstrapState state() {
         return state;
     }
@@ -36,7 +36,8 @@ final class BootstrapDraft {
         state = decider.evolve(state, event);
     }
 
-    /// Answers from the state before this decision, which is already durable.
+    /// Sends a reply without waiting for the disk. The reply must be based on the state before this decision, which
+    /// is already durable.
     void answerNow(long correlation, BootstrapMessage.Answer answer) {
         sendNow.add(new Output.Answer<>(correlation, answer));
     }

@@ -7,39 +7,40 @@ import io.murmur.cluster.ring.ClusterId;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 
-/// The events of a bootstrap.
+/// The events that [BootstrapDecider] records.
 public sealed interface BootstrapEvent extends Message {
 
-    /// Events that change the bootstrap record. It must be durable before any message is sent that depends on it.
+    /// An event that changes the bootstrap record. The record must be durable before any message that depends on it
+    /// is sent.
     sealed interface Kept extends BootstrapEvent {}
 
-    /// Events that change only what this process has heard. A new process starts without that knowledge.
+    /// An event that changes only this process's knowledge of other nodes. That knowledge is lost in a restart.
     sealed interface Noticed extends BootstrapEvent {}
 
-    /// All other nodes are blank, and this node has the lowest name: it proposes a cluster.
+    /// This node has proposed a cluster, because it has the lowest name and all other nodes are blank.
     record ClusterProposed(Proposal proposal, ClusterTerms terms) implements Kept {}
 
     /// This data directory has cast its only vote.
     record VoteCast(Proposal proposal, ClusterTerms terms) implements Kept {}
 
-    /// There is a cluster in which this node's name belongs to the data directory `missing`.
+    /// A cluster exists in which this node's name belongs to another data directory, with the id `missing`.
     record ClusterSeen(ClusterId cluster, NodeId missing) implements Kept {}
 
-    /// All nodes have voted, so the cluster exists now.
+    /// All nodes have voted, so the cluster exists.
     record ClusterFormed(FormedCluster formed) implements Kept {}
 
-    /// There is a cluster that contains this data directory.
+    /// This node has learned of a cluster that contains its data directory.
     record ClusterJoined(FormedCluster formed) implements Kept {}
 
-    /// A new round of questions has begun.
+    /// A new round of requests has begun.
     record RoundBegun(long round, long endsNanos, long nextMillis) implements Noticed {}
 
-    /// The node that was asked for under `name` answered in the current round.
+    /// The node that is configured as `name` has replied in the current round.
     record PeerHeard(String name, PeerAnswers.Heard heard) implements Noticed {}
 
-    /// A data directory claims a name for which another one answers.
+    /// The data directory `node` claims a name under which another data directory replies.
     record RivalHeard(String name, NodeId node) implements Noticed {}
 
-    /// The node has learned something about the members of other clusters that call it.
+    /// The state of the [Callers] has changed.
     record CallersChanged(Callers callers) implements Noticed {}
 }

@@ -3,12 +3,12 @@ package io.murmur.cluster.bootstrap;
 import io.murmur.cluster.bootstrap.durable.BootstrapPhase;
 import io.murmur.cluster.bootstrap.durable.BootstrapRecord;
 
-/// The state of a node's bootstrap: its persistent record, and what this process has heard from others. Immutable.
+/// The state of a node's bootstrap: its persistent record, and the replies that this process has received. Immutable.
 ///
-/// If the events of a decision change `record`, it must be written first. The new state is adopted only after that.
+/// If the events of a decision change `record`, the record must be written to disk before the new state is adopted.
 public record BootstrapState(BootstrapRecord record, PeerAnswers answers, Callers callers) {
 
-    /// The state of a process that has just started.
+    /// Returns the state of a process that has just started.
     public static BootstrapState of(BootstrapRecord record) {
         return new BootstrapState(record, PeerAnswers.empty(), Callers.NONE);
     }

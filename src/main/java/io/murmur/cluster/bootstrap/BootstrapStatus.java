@@ -6,12 +6,13 @@ import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import java.util.List;
 
-/// The status of a node's bootstrap for people, published whenever it changes. A node serves only if it is a [Member].
+/// The status of a node's bootstrap as shown to operators. It is published whenever it changes. A node serves clients
+/// only if it is a [Member].
 public sealed interface BootstrapStatus extends Message {
 
-    /// Some configured nodes have not answered, or the one with the lowest name has not proposed a cluster yet.
+    /// Some configured nodes have not replied, or the node with the lowest name has not proposed a cluster yet.
     ///
-    /// @param names the nodes it waits for, sorted
+    /// @param names the nodes that this node waits for, sorted
     record WaitingFor(List<String> names) implements BootstrapStatus {
         public WaitingFor {
             names = List.copyOf(names);
@@ -20,8 +21,8 @@ public sealed interface BootstrapStatus extends Message {
 
     /// This node has proposed a cluster, or voted for one.
     ///
-    /// @param proposer the node that proposed it
-    /// @param names the nodes for whose vote or decision it waits, sorted
+    /// @param proposer the node that proposed the cluster
+    /// @param names the nodes whose vote or decision is still missing, sorted
     record Voting(ClusterId cluster, String proposer, List<String> names) implements BootstrapStatus {
         public Voting {
             names = List.copyOf(names);
@@ -31,22 +32,23 @@ public sealed interface BootstrapStatus extends Message {
     /// The node belongs to a cluster.
     record Member(FormedCluster formed) implements BootstrapStatus {}
 
-    /// A problem that will not go away by waiting. The node continues to ask the others, unless the cause is its own
-    /// data directory or configuration.
+    /// The node has a problem that waiting will not solve. It keeps polling the other nodes, unless the cause is its
+    /// own data directory or configuration.
     ///
-    /// @param reasons sentences with the problem, keys and values, and what to do
+    /// @param reasons messages that state the problem, the settings involved, and what to do
     record Refused(List<String> reasons) implements BootstrapStatus {
         public Refused {
             reasons = List.copyOf(reasons);
         }
     }
 
-    /// This node has formed a cluster although one with its name existed. It must stop, and stay stopped.
+    /// This node has formed a cluster although another cluster already had a node of this name. The node must stop,
+    /// and stay stopped.
     ///
-    /// @param sentence which cluster that is
+    /// @param sentence a message that names both clusters
     record SecondCluster(String sentence) implements BootstrapStatus {}
 
-    /// Why a node does not serve that was a member in an earlier epoch than this one.
+    /// Returns the message that explains why a former member does not serve: it was declared lost, or it has left.
     static String outside(NodeId node, FormedCluster formed) {
         return formed.lostNodes().contains(node)
                 ? "this data directory was declared lost (murmur plan), and the cluster went on without it; stop this"

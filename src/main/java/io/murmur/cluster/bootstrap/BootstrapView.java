@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
-/// The conclusions of a node from its record and from the answers of others. Used for one decision.
+/// Evaluates a node's bootstrap record together with the replies of other nodes: whether the node may proceed, which
+/// cluster it can join, and which status it reports. An instance is used for one decision.
 final class BootstrapView {
 
     private final Introduction self;
@@ -29,22 +30,23 @@ final class BootstrapView {
         this.objections = BootstrapConflicts.of(self, terms, state, safeguards);
     }
 
-    /// Whether this node is without a cluster, and nothing is wrong with the node itself.
+    /// Returns whether this node has no cluster yet, and its own data directory and configuration are valid.
     boolean isForming() {
         return conflict == null && !(state.phase() instanceof BootstrapPhase.Member);
     }
 
-    /// Whether no answer prevents the next step.
+    /// Returns whether no conflict prevents the next step.
     boolean isClear() {
         return conflict == null && objections.isEmpty();
     }
 
-    /// Whether the record belongs to this data directory and this name. A copied file does not.
+    /// Returns whether the record belongs to this data directory and this node name. A file copied from another node
+    /// does not.
     static boolean isOwn(BootstrapRecord record, Introduction self) {
         return record.node().equals(self.node()) && record.name().equals(self.name());
     }
 
-    /// The problem in the node's own data directory or configuration; null if there is none.
+    /// Returns the problem with the node's own data directory or configuration, or null if there is none.
     private @Nullable String conflict() {
         BootstrapRecord record = state.record();
         if (!isOwn(record, self)) {
@@ -60,8 +62,9 @@ final class BootstrapView {
         };
     }
 
-    /// A cluster keeps the settings with which it was formed, whatever the configuration says later. But a
-    /// configuration without any of the other members belongs to another cluster.
+    /// Checks the configuration of a member. A cluster keeps the settings with which it was formed, even if the
+    /// configuration changes later. However, a configuration that names none of the other members belongs to another
+    /// cluster.
     private @Nullable String conflictWith(FormedCluster formed) {
         if (formed.epoch() > 1) {
             return formed.nameOf(self.node()) == null ? BootstrapStatus.outside(self.node(), formed) : null;
@@ -88,7 +91,7 @@ final class BootstrapView {
         return null;
     }
 
-    /// Whether this node may become a member of a running cluster that has admitted it.
+    /// Returns whether this node may become a member of a running cluster that has admitted it.
     boolean mayEnter(FormedCluster formed) {
         if (!isOwn(state.record(), self) || !self.node().equals(formed.idOf(self.name()))) {
             return false;
@@ -100,8 +103,8 @@ final class BootstrapView {
                 : BootstrapConflicts.mayJoin(state.phase(), formed);
     }
 
-    /// A cluster from the answers of this round that contains this data directory and that it may join; null if there
-    /// is none.
+    /// Returns a cluster from this round's replies that contains this data directory and that the node may join, or
+    /// null if there is none.
     @Nullable
     FormedCluster clusterToJoin() {
         for (PeerAnswers.Heard heard : state.answers().heard().values()) {
@@ -115,8 +118,11 @@ final class BootstrapView {
         return null;
     }
 
-    /// A cluster from the answers of this round in which another data directory has this node's name; null if there is
-    /// none. With a caller it may be a lost one: callers are not asked at each start, so the node must remember.
+    /// Returns a cluster from this round's replies in which another data directory has this node's name, or null if
+    /// there is none.
+    ///
+    /// If the reply came from a caller (a node that the configuration does not name), that other data directory may
+    /// be one that was declared lost. Callers are not polled at each start, so this node must remember the cluster.
     @Nullable
     FormedCluster clusterThatMissesUs() {
         for (PeerAnswers.Heard heard : state.answers().heard().values()) {
@@ -153,7 +159,8 @@ final class BootstrapView {
         };
     }
 
-    /// Whether an operator has already given up that data directory. The objections then say what comes next.
+    /// Returns whether an operator has already declared the data directory `node` lost. In that case the other
+    /// conflict messages already say what to do next.
     private boolean isKnownAsLost(NodeId node) {
         return !objections.isEmpty()
                 && state.answers().heard().values().stream()
@@ -161,7 +168,7 @@ final class BootstrapView {
                                 && formed.lostNodes().contains(node));
     }
 
-    /// Several nodes may give the same reason, which is told once.
+    /// Returns the status for the current conflicts. A reason that several nodes cause is listed once.
     private BootstrapStatus refused(@Nullable String first) {
         SequencedSet<String> reasons = new LinkedHashSet<>(objections);
         if (first != null) {
@@ -181,7 +188,8 @@ final class BootstrapView {
                 .toList();
     }
 
-    /// The nodes that have not answered recently. If all have, the next step is up to the node with the lowest name.
+    /// Returns the nodes that have not replied recently. If all have replied, returns the proposer, which must take
+    /// the next step.
     private List<String> silent() {
         List<String> silent = others().stream()
                 .filter(name -> !state.answers().heard().containsKey(name))

@@ -3,5 +3,5 @@ package io.murmur.cluster.bootstrap;
 import io.murmur.cluster.bootstrap.message.BootstrapMessage;
 import io.murmur.machine.Message;
 
-/// A question for a node that the configuration does not name, so that only its address is known.
+/// A bootstrap request for a node that the configuration does not name. Only the node's address is known.
 public record CallBack(String address, BootstrapMessage.Question question) implements Message {}

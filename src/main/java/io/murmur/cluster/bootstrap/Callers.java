@@ -4,11 +4,12 @@ import io.murmur.cluster.ring.ClusterId;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a process knows of the clusters whose members call it although it does not belong to them. Immutable.
+/// The state of *callers*: members of a cluster that send messages to this node although it does not belong to their
+/// cluster. Immutable.
 ///
-/// @param isAwaited whether the node still listens for such calls before it forms a cluster by itself
-/// @param untilNanos when that wait ends, in monotonic time
-/// @param unrelated the latest clusters that have no claim to this node
+/// @param isAwaited whether this node still waits for callers before it forms a cluster by itself
+/// @param untilNanos the monotonic time at which that wait ends
+/// @param unrelated the most recent callers' clusters that turned out not to expect this node
 public record Callers(boolean isAwaited, long untilNanos, List<ClusterId> unrelated) {
 
     static final Callers NONE = new Callers(false, 0, List.of());

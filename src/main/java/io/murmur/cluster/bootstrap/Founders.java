@@ -6,13 +6,16 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Rules for founders: the nodes that formed a cluster. Their configuration does not name members that joined later.
-/// So a founder that has lost its disk looks like the first node of a new cluster, until such a member calls it.
+/// Rules that keep a founder from forming a second cluster. Founders are the nodes that formed a cluster.
+///
+/// A founder's configuration does not name the members that joined later. A founder that has lost its disk therefore
+/// looks like the first node of a new cluster, until one of those members contacts it.
 public final class Founders {
 
     private Founders() {}
 
-    /// The member `name`, or else the last lost node of that name; null if the cluster has neither.
+    /// Returns the member called `name`, or else the last lost node of that name. Returns null if the cluster has
+    /// neither.
     static FormedCluster.@Nullable Member namesake(FormedCluster formed, String name) {
         FormedCluster.Member member = formed.member(name);
         return member != null
@@ -24,7 +27,7 @@ public final class Founders {
                         .orElse(null);
     }
 
-    /// Whether no node has joined or left since the cluster was formed.
+    /// Returns whether the members are exactly the founders, and no node was declared lost.
     static boolean areAllMembers(FormedCluster formed) {
         return formed.lost().isEmpty()
                 && formed.members().stream()
@@ -33,8 +36,9 @@ public final class Founders {
                         .equals(formed.terms().members());
     }
 
-    /// Whether `own` repeats the formation of `other`: it has the same founders, and this node has the name and the
-    /// address of one of them. A mere mistake in an address must not stop a cluster that serves.
+    /// Returns whether `own` was formed as a duplicate of `other`. That is the case if both have the same founders,
+    /// and this node has the name and the address of one of them. The test is strict because a mere mistake in an
+    /// address must not stop a serving cluster.
     static boolean isRepetition(FormedCluster own, FormedCluster other, String name, String address) {
         FormedCluster.Member founder = namesake(other, name);
         return founder != null
@@ -42,8 +46,9 @@ public final class Founders {
                 && own.terms().nodes().equals(other.terms().nodes());
     }
 
-    /// The address of the only founder if it was declared lost; else null. Members keep calling it, because it gets no
-    /// heartbeats any more and may be started again with an empty data directory.
+    /// Returns the address of the cluster's only founder if that node was declared lost, and otherwise null. Members
+    /// keep contacting this address, because the founder gets no heartbeats and may be started again with an empty
+    /// data directory.
     public static @Nullable String addressOfLost(FormedCluster formed) {
         List<String> founders = formed.terms().members();
         FormedCluster.Member founder = founders.size() == 1 ? namesake(formed, founders.getFirst()) : null;
@@ -56,13 +61,13 @@ public final class Founders {
                 : founder.address();
     }
 
-    /// Whether the member `name` would form a second cluster with this configuration if it lost its disk while no
-    /// other member can reach it.
+    /// Returns whether the member `name` would form a second cluster with this configuration, if it lost its disk
+    /// while no other member could reach it.
     public static boolean wouldFormAlone(ClusterTerms configured, String name, FormedCluster formed) {
         return configured.nodes().equals(List.of(name)) && formed.members().size() > 1;
     }
 
-    /// Tells the operator which line prevents that.
+    /// Returns a warning with the configuration line that prevents such a second cluster.
     public static String advice(String name, FormedCluster formed) {
         String nodes = formed.members().stream()
                 .filter(member -> !member.address().isEmpty())

@@ -10,20 +10,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The answers of other nodes in the current and the previous round. Immutable; empty after a start.
+/// The replies of other nodes in the current and the previous bootstrap round. Immutable, and empty after a start.
 ///
-/// @param round number of the current round, repeated in its answers; 0 before the first round
-/// @param endsNanos when the round ends, in monotonic time
-/// @param nextMillis length of the next round
-/// @param heard answers by the name that was asked for
-/// @param rivals by name, a data directory that claims the name although another one answers for it
+/// @param round the random number of the current round, which replies echo; 0 before the first round
+/// @param endsNanos the monotonic time at which the round ends
+/// @param nextMillis the length of the next round
+/// @param heard the replies, by the node name to which the request was addressed
+/// @param rivals by node name, a data directory that claims the name although another one replies under it
 public record PeerAnswers(
         long round, long endsNanos, long nextMillis, SortedMap<String, Heard> heard, SortedMap<String, Rival> rivals) {
 
-    /// One answer.
+    /// One reply, with the round in which it arrived.
     public record Heard(long round, Introduction peer, ClusterTerms terms, BootstrapPhase phase) {}
 
-    /// A claim to a name.
+    /// A second data directory that claims a node name.
     public record Rival(long round, NodeId node) {}
 
     public PeerAnswers {
@@ -35,14 +35,14 @@ public record PeerAnswers(
         return new PeerAnswers(0, 0, 0, Collections.emptySortedMap(), Collections.emptySortedMap());
     }
 
-    /// The answer for `name` in the current round; null if there is none.
+    /// Returns the reply of `name` in the current round, or null if there is none.
     @Nullable
     Heard now(String name) {
         Heard last = heard.get(name);
         return last != null && last.round() == round ? last : null;
     }
 
-    /// Whether a member of `cluster` has answered in the current round.
+    /// Returns whether a member of `cluster` has replied in the current round.
     boolean hasHeardOf(ClusterId cluster) {
         return heard.values().stream()
                 .anyMatch(one -> one.round() == round

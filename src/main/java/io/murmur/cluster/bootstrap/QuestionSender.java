@@ -2,8 +2,9 @@ package io.murmur.cluster.bootstrap;
 
 import io.murmur.cluster.bootstrap.message.Introduction;
 
-/// This process as the sender of questions.
+/// The identity and address with which this process sends bootstrap requests.
 ///
-/// @param self contains the id of the data directory
-/// @param replyTo address for answers, as in [io.murmur.cluster.bootstrap.message.BootstrapMessage.Question#replyTo]
+/// @param self the identity, including the id of the data directory
+/// @param replyTo the address for replies, as in
+///     [io.murmur.cluster.bootstrap.message.BootstrapMessage.Question#replyTo]
 public record QuestionSender(Introduction self, String replyTo) {}

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// Counts answers for the node that forms the cluster. Only the current round counts: an earlier answer may come from
-/// a data directory that no longer exists.
+/// Counts the replies for the node that forms the cluster. Only the current round counts, because an earlier reply
+/// may come from a data directory that no longer exists.
 final class VoteCount {
 
     private final Introduction self;
@@ -25,16 +25,16 @@ final class VoteCount {
         this.safeguards = safeguards;
     }
 
-    /// This node and those that answered "blank".
+    /// Returns this node and the nodes that replied "blank".
     ///
-    /// @param strict false to count data directories that have voted, too
+    /// @param strict false to also count data directories that have voted
     List<FormedCluster.Member> blank(PeerAnswers answers, boolean strict) {
         return selfAnd(
                 answers,
                 phase -> phase instanceof BootstrapPhase.Blank || (!strict && phase instanceof BootstrapPhase.Voted));
     }
 
-    /// This node and those that answered that their vote for `proposal` is durable.
+    /// Returns this node and the nodes that replied that their vote for `proposal` is durable.
     List<FormedCluster.Member> voters(PeerAnswers answers, Proposal proposal) {
         return selfAnd(
                 answers, phase -> phase instanceof BootstrapPhase.Voted(var voted, _) && voted.equals(proposal));
@@ -52,8 +52,8 @@ final class VoteCount {
         return counted;
     }
 
-    /// Every node must be counted. With a majority, a second cluster could be formed while other nodes still belong to
-    /// the first.
+    /// Returns whether `counted` contains every configured member. A majority is not enough: it could form a second
+    /// cluster while other nodes still belong to the first.
     boolean hasAll(List<FormedCluster.Member> counted) {
         int all = terms.members().size();
         return counted.size() == all

@@ -1,20 +1,32 @@
-/// First bootstrap of a cluster, and who a node is in it.
+/// The bootstrap protocol, with which nodes form a cluster and establish their identities in it.
 ///
-/// Every unformed node asks all declared nodes in rounds. The lowest declared name forms, in three durable
-/// steps: it *proposes* once all others have answered "blank" in one round; each other data directory gives the
-/// proposal its one *vote*; once all have answered "voted" in one round the proposer *forms*: it fixes cluster
-/// id, members, settings and partition map. The others ask, see a cluster that has them, and *join*.
+/// Every node without a cluster polls all configured nodes in rounds. The node with the lowest name forms the
+/// cluster, in three durable steps:
 ///
-/// Why there are never two clusters while a data directory of the first is left: a vote names one proposal, and a data
-/// directory votes once. If two proposals of one declared list were completed, the data directory of one proposer, and
-/// so every vote for it, came before that of the other; a data directory that voted for the earlier one never votes for
-/// the later, so for each name the later table has a data directory created after the one in the earlier table was
-/// gone. (Paxos' promise, Lamport 1998, with a quorum of all and without a second ballot: whoever cannot be certain
-/// stops and says what is in the way.)
+/// 1. It *proposes* a cluster once all other nodes have replied "blank" in one round.
+/// 2. Each other data directory gives the proposal its only *vote*.
+/// 3. Once all nodes have replied "voted" in one round, the proposer *forms* the cluster. This fixes the cluster id,
+///    the members, the settings and the partition map.
 ///
-/// Invariants: nothing is told that is not durable; an answer counts only in the round it answers; a formed
-/// node asks nobody. Entry classes: [BootstrapDecider], and [io.murmur.cluster.bootstrap.heartbeat.HeartbeatCheck] for
-/// formed nodes. What is not here: how members change later.
+/// The other nodes then see a cluster that contains them, and *join* it.
+///
+/// A second cluster cannot be formed while a data directory of the first still exists. A vote names one proposal, and
+/// a data directory votes only once. Suppose that two proposals for the same list of nodes were completed. One
+/// proposer's data directory, and so every vote for it, came before the other's. A data directory that voted for the
+/// earlier proposal never votes for the later one. So each member of the later cluster has a data directory that was
+/// created after its predecessor in the earlier cluster was gone.
+///
+/// This is the promise of Paxos (Lamport 1998), with all nodes as the quorum and without a second ballot. A node that
+/// cannot be certain stops, and reports the conflict.
+///
+/// Invariants:
+///
+/// - A node reports only state that is durable.
+/// - A reply counts only in the round of its request.
+/// - A member does not poll in rounds.
+///
+/// Start with [BootstrapDecider]. Members check each other with
+/// [io.murmur.cluster.bootstrap.heartbeat.HeartbeatCheck]. Later changes of the members are in `cluster.plan`.
 @NullMarked
 package io.murmur.cluster.bootstrap;
 

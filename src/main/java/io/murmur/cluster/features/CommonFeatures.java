@@ -1,13 +1,13 @@
 package io.murmur.cluster.features;
 
-/// Tells which features the whole cluster uses. Thread-safe.
+/// Reports which features the whole cluster uses. Thread-safe.
 @FunctionalInterface
 public interface CommonFeatures {
 
-    /// For a cluster in which all members run this version.
+    /// The features of a cluster in which all members run this version.
     CommonFeatures ALL = _ -> true;
 
-    /// Whether the cluster uses the feature: every member supports it, and [Feature#DATABASES] is switched on, too.
-    /// Once true, it stays true.
+    /// Returns whether the cluster uses the feature, which requires that every member supports it.
+    /// [Feature#DATABASES] must also be switched on. Once the result is true, it stays true.
     boolean has(Feature feature);
 }

@@ -6,25 +6,25 @@ public enum Feature {
     SLOTS_IN_RUNS(1),
     /// Values, and so messages between nodes, may be larger than in the first release.
     LARGE_VALUES(1),
-    /// Commands can set users, which are the same on all nodes.
+    /// Commands can create and change users, which are the same on all nodes.
     SHARED_USERS(1),
     /// Keys can be in numbered databases. An operator switches them on in clusters that existed before.
     DATABASES(2),
 
-    /// Members, the places of replicas and the namespaces can change.
+    /// The members, the placement of replicas and the namespaces can change.
     EPOCHS(3),
 
-    /// A namespace without keys can get or lose `protocol = raft`.
+    /// A namespace without keys can change to or from `protocol = raft`.
     PROTOCOL_CHANGES(4),
 
-    /// The time of a `raft` partition goes back after the clocks were ahead. A leader of an earlier version would go on
-    /// from the greatest time, and expire the keys that were written since.
+    /// The time of a `raft` partition can go back after the clocks were ahead. A leader of an earlier version would
+    /// continue from the highest time, and expire the keys that were written since.
     TIME_GOES_BACK(4),
 
     /// Large strings of `raft` namespaces are stored in chunks.
     SPLIT_STRINGS(5),
 
-    /// A leader tells the node of a client how long its command has waited and run.
+    /// A leader reports to the client's node how long a command was queued and how long it ran.
     QUEUE_TIME(5),
 
     /// A spread `raft` namespace can have `commit = two-phase` or `commit = three-phase`.
@@ -33,7 +33,7 @@ public enum Feature {
     /// A namespace can have `protocol = paxos`.
     PAXOS(6),
 
-    /// Locks with fencing tokens, and fenced commands.
+    /// Clients can use locks with fencing tokens, and fenced commands.
     LOCKS(6),
 
     /// A page of a collection can hold corrections for the counts in the pages below it.
@@ -45,7 +45,7 @@ public enum Feature {
     /// Nodes tell each other which keys change, for `CLIENT TRACKING`. Commands and accepts can name their writer.
     TRACKING(8),
 
-    /// Groups can list their fences for a backup, and raise their counters of tokens for a restore.
+    /// Groups can list their fences for a backup, and raise their token counters for a restore.
     FENCE_BACKUPS(10),
 
     /// One write can put elements into a leaderless collection together with their expiry time.
@@ -66,17 +66,17 @@ public enum Feature {
         this.level = level;
     }
 
-    /// The highest level of this version.
+    /// Returns the highest level of this version.
     public static int ownLevel() {
         return OWN_LEVEL;
     }
 
-    /// The level that a cluster has reached if it uses the feature.
+    /// Returns the level that a cluster must have reached to use this feature.
     public int level() {
         return level;
     }
 
-    /// Whether all members of a cluster at `commonLevel` support the feature.
+    /// Returns whether all members of a cluster at `commonLevel` support this feature.
     public boolean isIn(int commonLevel) {
         return level <= commonLevel;
     }

@@ -9,13 +9,16 @@ import java.util.TreeMap;
 /// The common level rises when every member has reported a higher one, or when one member reports that it has risen.
 public final class FeatureAgreement {
 
-    /// The level of release `b0c0f80f`, which does not report it when it asks to join.
+    /// The level assumed for a joining node that reports none. Release `b0c0f80f` has this level, and does not report
+    /// it when it asks to join.
     private static final int SILENT_APPLICANT = 3;
 
     private static final int APPLICANTS_MAX = 1_000;
 
-    /// @param level of the member's data directory
-    /// @param supported by its version
+    /// The levels that a member's process has reported.
+    ///
+    /// @param level the level of the member's data directory
+    /// @param supported the highest level that the member's version supports
     private record Told(long boot, int level, int supported) {}
 
     private final TreeMap<NodeId, Told> others = new TreeMap<>();
@@ -24,9 +27,11 @@ public final class FeatureAgreement {
     private int common;
     private boolean databases;
 
+    /// Creates the agreement for one node.
+    ///
     /// @param others all other members
     /// @param common the common level stored by an earlier process of this node; 0 if there is none
-    /// @param databases whether that one knew that numbered databases are switched on
+    /// @param databases whether that process knew that numbered databases are switched on
     /// @param directoryLevel the highest level whose data this node's data directory may hold
     public FeatureAgreement(Collection<NodeId> others, int common, boolean databases, int directoryLevel) {
         this.directoryLevel = directoryLevel;
@@ -36,14 +41,15 @@ public final class FeatureAgreement {
         raise();
     }
 
-    /// The other members are these now.
+    /// Replaces the set of other members with `nodes`.
     public void follow(Collection<NodeId> nodes) {
         others.keySet().retainAll(nodes);
         nodes.forEach(node -> others.putIfAbsent(node, new Told(0, 0, 0)));
         raise();
     }
 
-    /// A heartbeat of a member's process arrived. Until the process reports its level, it counts as the first release.
+    /// Records a heartbeat of a member's process. Until a new process reports its level, it counts as the first
+    /// release.
     public void greeted(NodeId node, long boot) {
         Told told = others.get(node);
         if (told != null && told.boot() != boot) {
@@ -51,7 +57,7 @@ public final class FeatureAgreement {
         }
     }
 
-    /// A process has reported its level.
+    /// Records the level that a member's process has reported.
     public void told(NodeId node, long boot, LevelTold level) {
         greeted(node, boot);
         Told before = others.get(node);
@@ -63,54 +69,54 @@ public final class FeatureAgreement {
         }
     }
 
-    /// A process has reported that it supports a higher level than that of its data directory.
+    /// Records that a member's process supports a higher level than that of its data directory.
     public void supports(NodeId node, long boot, LevelSupported supported) {
         greeted(node, boot);
         others.computeIfPresent(node, (_, told) -> new Told(boot, told.level(), supported.level()));
     }
 
-    /// The level that this node's data directory should have now, because all members support it.
+    /// Returns the level that all members support. This node's data directory should be raised to it.
     public int supportedByAll() {
         int lowest = others.values().stream().mapToInt(Told::supported).min().orElse(Feature.OWN_LEVEL);
         return Math.min(Feature.OWN_LEVEL, Math.max(common, lowest));
     }
 
-    /// The data directory has durably got this level.
+    /// Records that this node's data directory has durably been raised to `level`.
     public void directoryRaised(int level) {
         directoryLevel = level;
         raise();
     }
 
-    /// A node that is no member has reported its level.
+    /// Records the level of a node that is not a member and asks to join.
     public void applied(NodeId node, LevelTold level) {
         if (applicants.size() >= APPLICANTS_MAX) {
-            // They ask again.
+            // Forgetting the applicants is safe, because they retry.
             applicants.clear();
         }
         applicants.put(node, level.own());
     }
 
-    /// Whether a node that asks to join supports all features that the cluster uses.
+    /// Returns whether a node that asks to join supports all features that the cluster uses.
     public boolean admits(NodeId applicant) {
         return applicants.getOrDefault(applicant, SILENT_APPLICANT) >= common;
     }
 
-    /// Whether the current process of a member has reported a level below the common one. It could misread messages
-    /// and rows.
+    /// Returns whether the current process of a member has reported a level below the common one. Such a process
+    /// could misread messages and rows.
     public boolean isOutdated(NodeId member) {
         Told told = others.get(member);
         return told != null && told.supported() > 0 && told.supported() < common;
     }
 
-    /// Switches numbered databases on, here and soon at all members. They stay on.
+    /// Switches numbered databases on, at once on this node and soon on all members. They cannot be switched off.
     ///
-    /// @return whether all members support them, and they are on
+    /// @return whether they are on, which requires that all members support them
     public boolean switchDatabasesOn() {
         databases |= has(Feature.DATABASES);
         return databases;
     }
 
-    /// Whether numbered databases were switched on.
+    /// Returns whether numbered databases were switched on.
     public boolean hasDatabases() {
         return databases;
     }
@@ -123,7 +129,7 @@ public final class FeatureAgreement {
         common = Math.max(common, lowest);
     }
 
-    /// The levels that this node reports.
+    /// Returns the levels that this node reports.
     public LevelTold own() {
         return new LevelTold(directoryLevel, common, databases);
     }
@@ -132,7 +138,8 @@ public final class FeatureAgreement {
         return common;
     }
 
-    /// Whether all members support the feature. [Feature#DATABASES] is in use only if [#hasDatabases] says so.
+    /// Returns whether all members support the feature. [Feature#DATABASES] is in use only if [#hasDatabases] is also
+    /// true.
     public boolean has(Feature feature) {
         return feature.isIn(common);
     }

@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The reports about some of the nodes, sorted by node, and their hash. Immutable. Buckets are small, since each
-/// change copies one.
+/// One bucket of the [GossipTable]: the reports about some of the nodes, sorted by node, and their hash. Immutable.
+/// Buckets are small, because each change copies one.
 ///
-/// @param hash sum of the hashes of all versions, so that every change of one changes it
+/// @param hash the sum of the hashes of all report versions, so that it changes whenever a report changes
 record Bucket(List<DatedReport> reports, long hash) {
 
     static final Bucket EMPTY = new Bucket(List.of(), 0);
@@ -22,7 +22,7 @@ record Bucket(List<DatedReport> reports, long hash) {
         return place < 0 ? null : reports.get(place);
     }
 
-    /// The bucket with `known` in place of an earlier report about the same node.
+    /// Returns a copy with `known`, which replaces any earlier report about the same node.
     Bucket put(DatedReport known) {
         int place = placeOf(known.origin());
         List<DatedReport> next = new ArrayList<>(reports.size() + 1);
@@ -54,7 +54,7 @@ record Bucket(List<DatedReport> reports, long hash) {
         return -low - 1;
     }
 
-    /// The bucket of a node among `count` buckets, a power of two.
+    /// Returns the index of a node's bucket among `count` buckets. `count` must be a power of two.
     static int indexOf(NodeId origin, int count) {
         return (int) mix(origin.bits()) & (count - 1);
     }
@@ -67,7 +67,8 @@ record Bucket(List<DatedReport> reports, long hash) {
         return mix(hash ^ version.number());
     }
 
-    /// Source: Stafford's variant 13 of MurmurHash3's finaliser, as in SplitMix64 (Steele, Lea, Flood, 2014).
+    /// Mixes the bits with Stafford's variant 13 of MurmurHash3's finaliser, as in SplitMix64 (Steele, Lea, Flood,
+    /// 2014).
     private static long mix(long value) {
         long mixed = value + GOLDEN;
         mixed = (mixed ^ (mixed >>> 30)) * 0xBF58476D1CE4E5B9L;

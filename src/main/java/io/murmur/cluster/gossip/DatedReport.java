@@ -5,12 +5,12 @@ import io.murmur.cluster.gossip.message.Report;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 
-/// A report and when it was made, as far as this node can tell. Immutable.
+/// A gossip report, with this node's estimate of when it was created. Immutable.
 ///
-/// The reports about a node form a lattice: the newer version wins. Of two copies of the same version, the one with
-/// the earlier time wins, since the time on the network is not included in an age.
+/// The reports about a node form a lattice in which the newer version wins. Of two copies of the same version, the
+/// copy with the earlier time wins. It is the better estimate, because ages do not include the time on the network.
 ///
-/// @param madeNanos latest possible time, by this node's monotonic clock
+/// @param madeNanos the latest possible creation time, by this node's monotonic clock
 public record DatedReport(Report report, long madeNanos) {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -19,12 +19,12 @@ public record DatedReport(Report report, long madeNanos) {
         return new DatedReport(told.report(), now.nanos() - told.ageMillis() * NANOS_PER_MILLI);
     }
 
-    /// The node that the report is about.
+    /// Returns the node that the report is about.
     public NodeId origin() {
         return report.origin();
     }
 
-    /// Minimum age of the report.
+    /// Returns a lower bound for the age of the report.
     public long ageMillis(long nowNanos) {
         return Math.max(0, nowNanos - madeNanos) / NANOS_PER_MILLI;
     }

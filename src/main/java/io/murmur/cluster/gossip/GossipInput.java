@@ -7,10 +7,10 @@ import io.murmur.machine.NodeId;
 /// The inputs of [GossipMachine].
 public sealed interface GossipInput {
 
-    /// A round has passed. Contains the current condition of this node.
+    /// A gossip round has passed. `condition` is the current condition of this node.
     record Ticked(NodeCondition condition) implements GossipInput {}
 
-    /// A message from another node.
+    /// A message from another node has arrived.
     record Told(NodeId from, GossipMessage message) implements GossipInput {}
 
     /// The members of the cluster have changed.

@@ -22,18 +22,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
-/// The gossip of a node: spreads reports about this node, and collects those about others. Not thread-safe.
+/// The gossip protocol of one node. It spreads reports about this node, and collects the reports about other nodes.
+/// Not thread-safe.
 ///
-/// Each round it opens an exchange with random other nodes. The first message contains a hash of all known reports,
-/// and the newest reports. The exchange continues in one of three ways:
+/// In each round, the machine opens an exchange with randomly chosen nodes. The first message is a summary, which
+/// contains a hash of all known reports, and the newest reports. The exchange continues in one of three ways:
 ///
 /// - summary -> empty delta, if both nodes know the same reports;
-/// - summary -> summary with the other node's newest reports and hashes of buckets, if both know the same reports
-///   after that;
+/// - summary -> summary with the other node's newest reports and its bucket hashes, if both nodes know the same
+///   reports after that;
 /// - summary -> summary -> digest of the differing buckets -> delta with a list of wanted reports -> delta.
 ///
-/// So new reports travel in the first two messages. Buckets find the reports that were missed because of lost messages
-/// or absences. An exchange leaves no state except its start time, so lost, late or duplicate messages do no harm.
+/// New reports therefore travel in the first two messages. The comparison of buckets finds reports that a node missed
+/// because of lost messages or downtime. An exchange keeps no state except its start time, so lost, late or duplicate
+/// messages do no harm.
 public final class GossipMachine implements Machine<GossipInput, Void> {
 
     private final NodeId self;
@@ -47,13 +49,15 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
     private GossipTable table;
     private long correlation;
 
-    /// The identity of the process.
+    /// The identity of this process.
     ///
-    /// @param boot random for each start of the process
+    /// @param boot a random number that is chosen at each start of the process
     public record Identity(NodeId node, long boot) {}
 
-    /// @param known reports from before: those of this process are continued, those of earlier processes of this node
-    ///     are superseded
+    /// Creates the machine.
+    ///
+    /// @param known the reports that are already known. The machine continues the versions of this process, and
+    ///     supersedes those of earlier processes of this node
     public GossipMachine(
             Identity identity, Members members, GossipTable known, GossipSettings settings, RandomGenerator random) {
         this.self = identity.node();
@@ -67,7 +71,8 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
         this.correlation = random.nextLong();
     }
 
-    /// All known reports, including the one about this node. Immutable, and so usable by any thread.
+    /// Returns all known reports, including the one about this node. The table is immutable, so any thread may use
+    /// it.
     public GossipTable table() {
         return table;
     }
@@ -110,7 +115,9 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
         return peers;
     }
 
-    /// @param heard reports that the other node has just sent, and does not need
+    /// Builds a summary of this node's table.
+    ///
+    /// @param heard the reports that the other node has just sent, and therefore does not need
     private Summary summary(long exchange, BucketHashes buckets, List<AgedReport> heard, Now now) {
         return new Summary(exchange, table.hash(), buckets, news.toTell(table, heard, now));
     }
@@ -168,8 +175,8 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
             }
         }
         if (differing.isEmpty()) {
-            // Two hashes of 32 bits may be equal by chance. Adding a random bucket finds such a difference in some
-            // later round.
+            // The 32-bit hashes of differing buckets may be equal by chance. Adding a random bucket finds such a
+            // difference in a later round.
             differing.add(random.nextInt(count));
         }
         TreeSet<Integer> chosen = new TreeSet<>();

@@ -3,14 +3,15 @@ package io.murmur.cluster.gossip;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Safeguards;
 
-/// Settings of gossip.
+/// The settings of the gossip protocol.
 ///
-/// @param fanout number of random nodes with which an exchange is opened each round
-/// @param messageBytesMax maximum size of a message, unless the versions of a single bucket are longer
-/// @param reportsPerRound number of new reports that all nodes together create in a round. In a large cluster each
-///     node waits some rounds before it reports a change, unless it is urgent
-/// @param repeatPauses after this many such waiting times a node reports although nothing has changed; 0 for never
-/// @param safeguards all of them, except in tests
+/// @param fanout the number of random nodes with which a node opens an exchange in each round
+/// @param messageBytesMax the maximum size of a message. It is exceeded only if the versions of a single bucket are
+///     larger
+/// @param reportsPerRound the number of new reports that all nodes together create in a round. In a large cluster,
+///     each node therefore pauses for some rounds before it reports a change that is not urgent
+/// @param repeatPauses the number of such pauses after which a node reports although nothing has changed; 0 for never
+/// @param safeguards the enabled safety rules; all of them except in tests
 public record GossipSettings(
         int fanout, int messageBytesMax, int reportsPerRound, int repeatPauses, Safeguards safeguards) {
 
@@ -21,21 +22,21 @@ public record GossipSettings(
     public static final GossipSettings DEFAULT = new GossipSettings(1, 64 * 1024, 64, 5, Safeguards.ALL);
 
     public GossipSettings {
-        Invariant.check(fanout > 0 && reportsPerRound > 0 && repeatPauses >= 0, "gossip that says something");
-        Invariant.check(messageBytesMax >= BYTES_LEAST, "a message holds the hashes of a large cluster's buckets");
+        Invariant.check(fanout > 0 && reportsPerRound > 0 && repeatPauses >= 0, "fanout and reportsPerRound must be positive, and repeatPauses not negative");
+        Invariant.check(messageBytesMax >= BYTES_LEAST, "a message must be able to hold the bucket hashes of a large cluster");
     }
 
-    /// Part of a message for reports.
+    /// Returns the number of bytes in a message that are available for reports.
     int reportBytesMax() {
         return messageBytesMax - wantedBytesMax() - AROUND_BYTES;
     }
 
-    /// Part of a message for the ids of nodes whose reports are wanted.
+    /// Returns the number of bytes in a message that are available for the ids of nodes whose reports are wanted.
     int wantedBytesMax() {
         return messageBytesMax / WANTED_PART;
     }
 
-    /// Number of rounds between two reports of a node.
+    /// Returns the number of rounds between two reports of a node.
     int pauseRounds(int members) {
         return Math.ceilDiv(members, reportsPerRound);
     }

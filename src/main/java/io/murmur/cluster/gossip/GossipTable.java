@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 
 /// The newest known report about each node. Immutable; a change copies one bucket and shares the others.
 ///
-/// The table is a lattice: [#merge] keeps the newest report about each node, so it commutes, associates and is
+/// The table is a lattice. [#merge] keeps the newest report about each node, so it is commutative, associative and
 /// idempotent.
 ///
 /// Nodes are assigned to buckets by a hash of their id. The number of buckets is about the square root of five times
-/// the number of members. That minimises the total size of all bucket hashes and the versions of one bucket: 2 KB with
-/// 10,000 members.
+/// the number of members. That minimises the combined size of all bucket hashes and the versions of one bucket, which
+/// is 2 KB for 10,000 members.
 public final class GossipTable {
 
     private static final int BYTES_RATIO = 5;
@@ -28,9 +28,9 @@ public final class GossipTable {
         this.hash = hash;
     }
 
-    /// An empty table.
+    /// Returns an empty table.
     ///
-    /// @param members nodes that may have reports
+    /// @param members the number of nodes that may have reports
     public static GossipTable ofNobody(int members) {
         int count = 1;
         while ((long) count * count < (long) BYTES_RATIO * members && count < BucketHashes.BUCKETS_MAX) {
@@ -41,18 +41,19 @@ public final class GossipTable {
         return new GossipTable(List.of(empty), 0);
     }
 
-    /// The report about `origin`; null if there is none.
+    /// Returns the report about `origin`, or null if there is none.
     public @Nullable DatedReport of(NodeId origin) {
         return buckets.get(Bucket.indexOf(origin, buckets.size())).of(origin);
     }
 
-    /// This table with `known`, or this same object if it has a newer report about that node.
+    /// Returns a copy that contains `known`, or this same object if `known` is not newer than its report about that
+    /// node.
     public GossipTable with(DatedReport known) {
         DatedReport mine = of(known.origin());
         return mine == null || known.isNewerThan(mine) ? put(known) : this;
     }
 
-    /// This table with `known` in any case.
+    /// Returns a copy that contains `known`, even if this table has a newer report.
     GossipTable put(DatedReport known) {
         int index = Bucket.indexOf(known.origin(), buckets.size());
         Bucket[] next = buckets.toArray(new Bucket[0]);
@@ -61,7 +62,7 @@ public final class GossipTable {
         return new GossipTable(List.of(next), hash - before + next[index].hash());
     }
 
-    /// The newest reports of both tables.
+    /// Returns a table with the newest reports of both tables.
     public GossipTable merge(GossipTable other) {
         GossipTable merged = this;
         for (Bucket bucket : other.buckets) {
@@ -72,7 +73,7 @@ public final class GossipTable {
         return merged;
     }
 
-    /// Only the reports about these nodes.
+    /// Returns a copy with only the reports about `members`.
     GossipTable keeping(Members members) {
         GossipTable kept = ofNobody(members.count());
         for (DatedReport known : all()) {
@@ -81,7 +82,7 @@ public final class GossipTable {
         return kept;
     }
 
-    /// All reports, sorted by node.
+    /// Returns all reports, sorted by node.
     public List<DatedReport> all() {
         List<DatedReport> all = new ArrayList<>();
         buckets.forEach(bucket -> all.addAll(bucket.reports()));
@@ -89,12 +90,12 @@ public final class GossipTable {
         return all;
     }
 
-    /// Number of reports.
+    /// Returns the number of reports.
     public int size() {
         return buckets.stream().mapToInt(bucket -> bucket.reports().size()).sum();
     }
 
-    /// Equal for tables with equal versions.
+    /// Returns a hash that is equal for tables with the same report versions.
     public long hash() {
         return hash;
     }
@@ -103,7 +104,7 @@ public final class GossipTable {
         return buckets.size();
     }
 
-    /// Hashes of `count` buckets, a power of two.
+    /// Returns the hashes of the table divided into `count` buckets. `count` must be a power of two.
     BucketHashes hashes(int count) {
         long[] hashes = new long[count];
         if (count == buckets.size()) {
@@ -116,7 +117,7 @@ public final class GossipTable {
         return BucketHashes.of(hashes);
     }
 
-    /// The reports in one of `count` buckets, a power of two, in any order.
+    /// Returns the reports in one of `count` buckets, in any order. `count` must be a power of two.
     List<DatedReport> bucket(int index, int count) {
         if (count == buckets.size()) {
             return buckets.get(index).reports();

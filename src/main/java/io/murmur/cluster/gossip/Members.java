@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
 
-/// The nodes of a cluster, sorted. Immutable, so that all machines of a process can share it.
+/// The nodes of a cluster, sorted by id. Immutable, so that all state machines of a process can share it.
 public final class Members {
 
     private final List<NodeId> ascending;
@@ -17,22 +17,22 @@ public final class Members {
         Invariant.check(!ascending.isEmpty(), "a cluster has members");
     }
 
-    /// Number of members.
+    /// Returns the number of members.
     public int count() {
         return ascending.size();
     }
 
-    /// The member at this position, from 0.
+    /// Returns the member at this position, counted from 0.
     public NodeId at(int place) {
         return ascending.get(place);
     }
 
-    /// The position of `node`; negative if it is not a member.
+    /// Returns the position of `node`, or a negative number if it is not a member.
     public int placeOf(NodeId node) {
         return Collections.binarySearch(ascending, node);
     }
 
-    /// Whether `node` is a member.
+    /// Returns whether `node` is a member.
     public boolean contains(NodeId node) {
         return placeOf(node) >= 0;
     }

@@ -9,7 +9,8 @@ import io.murmur.machine.Safeguard;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Creates the reports about this node, and decides when. Mutable, owned by one [GossipMachine].
+/// Creates the gossip reports about this node, and decides when a new one is due. Mutable, and owned by one
+/// [GossipMachine].
 final class OwnReports {
 
     private final NodeId self;
@@ -17,10 +18,13 @@ final class OwnReports {
     private Version version;
     private @Nullable Report last;
     private long roundsSince;
-    /// Whether other nodes have a report about this node that counts as newer than its last one.
+    /// Whether other nodes have a report about this node whose version is higher than that of this process's last
+    /// report.
     private boolean outdone;
 
-    /// @param past the known report about this node at the start; null if there is none
+    /// Creates the reporter.
+    ///
+    /// @param past the report about this node that is known at the start; null if there is none
     OwnReports(GossipMachine.Identity identity, @Nullable Report past, GossipSettings settings) {
         this.self = identity.node();
         this.settings = settings;
@@ -33,9 +37,9 @@ final class OwnReports {
         }
     }
 
-    /// A round has passed.
+    /// Handles the end of a round.
     ///
-    /// @return the report to send now; null if there is none
+    /// @return the report to send now; null if none is due
     @Nullable
     Report tick(NodeCondition condition, RoundTrips trips, int members) {
         roundsSince++;
@@ -44,7 +48,8 @@ final class OwnReports {
         return before == null || isDue(before, steady, members) ? make(steady, trips.delays()) : null;
     }
 
-    /// Round trip times always change. They are included in the next report, but are no reason for one.
+    /// Returns whether a new report is due. Round trip times change all the time, so they never trigger a report.
+    /// They are only included in the next one.
     private boolean isDue(Report before, NodeCondition condition, int members) {
         int pause = settings.pauseRounds(members);
         return outdone
@@ -62,8 +67,8 @@ final class OwnReports {
         return report;
     }
 
-    /// Another node has a report about this one. If this process did not create it, the next report must have a newer
-    /// version.
+    /// Records the version of another node's report about this node. If that version is higher than the own one, it
+    /// comes from an earlier process, and the next report must exceed it.
     void heard(Version told) {
         if (settings.safeguards().has(Safeguard.OUTDO_OWN_PAST) && told.compareTo(version) > 0) {
             version = version.outdoing(told);
@@ -71,7 +76,7 @@ final class OwnReports {
         }
     }
 
-    /// After [#heard]: the last report with a newer version, if that is necessary; else null.
+    /// Returns the last report with a higher version if [#heard] has made that necessary, and otherwise null.
     @Nullable
     Report again() {
         Report before = last;

@@ -10,14 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The nodes about which something was learnt recently. Other nodes probably lack these reports. Mutable, owned by one
-/// [GossipMachine].
+/// Tracks the nodes about which a new report arrived recently. Other nodes probably lack these reports. Mutable, and
+/// owned by one [GossipMachine].
 final class RecentReports {
 
-    /// After this number of rounds almost every node has a report. The others find it by comparing hashes.
+    /// The number of rounds for which a report counts as recent. By then almost every node has it, and the rest
+    /// find it by comparing hashes.
     private static final int ROUNDS = 8;
 
-    /// Maximum size of reports sent without a request.
+    /// The maximum total size of the reports that are sent without a request.
     private static final int BYTES_MAX = 1_024;
 
     private final LinkedHashMap<NodeId, Long> learntInRound = new LinkedHashMap<>();
@@ -34,7 +35,8 @@ final class RecentReports {
         learntInRound.putLast(origin, round);
     }
 
-    /// The reports, the most recent first, without those that the other node has just sent.
+    /// Returns the recent reports to send, newest first. The reports in `heard` are omitted, because the other node
+    /// has just sent them.
     List<AgedReport> toTell(GossipTable table, List<AgedReport> heard, Now now) {
         TreeMap<NodeId, Version> known = new TreeMap<>();
         heard.forEach(told -> known.put(told.report().origin(), told.report().version()));

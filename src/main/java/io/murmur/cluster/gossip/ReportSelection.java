@@ -8,9 +8,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Selects reports for a message if not all fit. Half of the message is for the newest ones, so that news travels fast
-/// even while a new node fetches everything. The other half is chosen at random, so that no report has to wait for
-/// ever.
+/// Selects the reports for a message if not all of them fit. Half of the message is for the newest reports, so that
+/// changes spread fast even while a new node fetches everything. The other half is chosen at random, so that no
+/// report starves.
 final class ReportSelection {
 
     private final int bytesMax;
@@ -21,7 +21,7 @@ final class ReportSelection {
         this.random = random;
     }
 
-    /// At least one report, if there is one.
+    /// Returns the reports to send. The result has at least one report unless `candidates` is empty.
     List<AgedReport> of(List<DatedReport> candidates, Now now) {
         List<DatedReport> rest = new ArrayList<>(candidates);
         rest.sort(Comparator.comparingLong((DatedReport known) -> known.ageMillis(now.nanos()))
@@ -44,7 +44,7 @@ final class ReportSelection {
         return page;
     }
 
-    /// At most `max` random elements.
+    /// Returns at most `max` randomly chosen elements.
     <T> List<T> draw(List<T> all, int max) {
         return all.size() <= max ? all : shuffled(all).subList(0, max);
     }

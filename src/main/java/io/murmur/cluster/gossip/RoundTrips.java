@@ -9,16 +9,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Smoothed round trip times to other nodes, measured by the first answer of each exchange. The number of nodes is
-/// limited. Mutable, owned by one [GossipMachine].
+/// The smoothed round trip times to other nodes, measured with the first reply of each exchange. At most
+/// [Report#DELAYS_MAX] nodes are tracked. Mutable, and owned by one [GossipMachine].
 final class RoundTrips {
 
-    /// Maximum number of unanswered exchanges that are remembered.
+    /// The maximum number of exchanges that are remembered while their reply is pending.
     private static final int OPEN_MAX = 64;
 
     private static final long NANOS_PER_MICRO = 1_000;
-    /// A longer time has a weight of 1/8, as in TCP (RFC 6298, section 2). Queues can make a round trip longer, but
-    /// nothing makes it shorter, so a shorter one has a weight of 1/2.
+    /// The smoothing divisor for a sample above the current value, which has a weight of 1/8 as in TCP (RFC 6298,
+    /// section 2). A lower sample has a weight of 1/2, because queues can make a round trip longer but nothing
+    /// makes it shorter.
     private static final int RISING = 8;
 
     private static final int FALLING = 2;
@@ -54,7 +55,7 @@ final class RoundTrips {
         smoothed.keySet().removeIf(node -> !members.contains(node));
     }
 
-    /// Sorted by node.
+    /// Returns the round trip times, sorted by node.
     List<Delay> delays() {
         List<Delay> delays = new ArrayList<>(smoothed.size());
         smoothed.forEach((peer, micros) -> delays.add(new Delay(peer, micros)));

@@ -7,9 +7,11 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 
-/// Judges this node's wall clock by those of its peers: it is ahead when it leads more than half of all members by
-/// more than the guard, and behind when it trails more than half by more than that. This node counts as a member it
-/// neither leads nor trails, and so does whoever was not heard lately.
+/// Detects whether this node's wall clock is wrong, by comparing it with the clocks of the other members.
+///
+/// The clock is off if it is ahead of more than half of all members by more than `guardMillis`, or equally far behind
+/// more than half of them. This node itself, and any member without a recent heartbeat, counts as neither ahead nor
+/// behind.
 final class ClockGuard {
 
     private final long guardMillis;
@@ -27,6 +29,8 @@ final class ClockGuard {
         return Math.abs(lead) > guardMillis;
     }
 
+    /// Compares the clocks again, and updates the verdict.
+    ///
     /// @param peers all other members
     void judge(Collection<PeerState> peers, Now now) {
         int needed = Quorums.majorityOf(peers.size() + 1);

@@ -2,14 +2,14 @@ package io.murmur.cluster.membership;
 
 import io.murmur.machine.Now;
 
-/// Measures how far this node's wall clock is ahead of a peer's: the smallest difference observed recently, since
-/// network delays only make it larger.
+/// Measures how far this node's wall clock is ahead of a peer's. It uses the smallest difference in a recent time
+/// window, because network delays only increase the difference.
 ///
-/// Samples store the difference between the peer's wall clock and this node's monotonic clock. So a jump of the own
-/// wall clock takes effect at once. There are two buckets, each for half of the window.
+/// A sample is the difference between the peer's wall clock and this node's monotonic clock. A jump of this node's
+/// wall clock therefore takes effect at once. There are two buckets, each for half of the window.
 ///
-/// The first messages after a silence prove little: after a network partition, delayed messages may arrive that are as
-/// old as the partition was long. So the difference counts as known only half a window after the first sample.
+/// The first samples after a silence are unreliable, because messages may have been delayed for the whole length of a
+/// network partition. The difference therefore counts as known only half a window after the first sample.
 final class ClockOffsetWindow {
 
     private static final long NONE = Long.MAX_VALUE;
@@ -20,7 +20,8 @@ final class ClockOffsetWindow {
     private long firstSampled;
     private long current = NONE;
     private long previous = NONE;
-    /// The last known difference, kept while the peer is silent; at first the result of the first samples.
+    /// The last known difference, which is kept while the peer is silent. Until a difference is known, it is the
+    /// minimum of the first samples.
     private long last = NONE;
     private boolean wasKnown;
 
@@ -28,7 +29,7 @@ final class ClockOffsetWindow {
         this.bucketNanos = windowMillis * NANOS_PER_MILLI / 2;
     }
 
-    /// Starts again, for another process that may run on another machine.
+    /// Discards the samples, because the peer has a new process that may run on another machine.
     void clear() {
         current = NONE;
         previous = NONE;
@@ -52,7 +53,7 @@ final class ClockOffsetWindow {
         return Math.min(current, previous) == NONE;
     }
 
-    /// The difference in milliseconds. Call it only while it is known.
+    /// Returns how far this node's clock is ahead, in milliseconds. May be called only while [#isKnown] is true.
     long leadMillis(Now now) {
         turn(now);
         return now.ownMillis() - monotonicMillis(now.nanos()) + Math.min(current, previous);
@@ -62,7 +63,8 @@ final class ClockOffsetWindow {
         return last != NONE;
     }
 
-    /// The best estimate if the peer was ever heard of. To be called regularly, since it stores its result.
+    /// Returns the best estimate of how far this node's clock is ahead, even if the peer is silent. It requires at
+    /// least one sample. Must be called regularly, because it stores the estimate for later calls.
     long lastLeadMillis(Now now) {
         if (isKnown(now)) {
             wasKnown = true;

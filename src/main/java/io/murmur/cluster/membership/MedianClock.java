@@ -6,11 +6,13 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 
-/// Computes the median of the members' wall clocks, so that a single wrong clock cannot make values expire early. With
-/// an even number of members both middle clocks count ([TimeOfDay]). Silent members count with their last known clock.
+/// Computes the median of the members' wall clocks, so that a single wrong clock cannot make values expire early.
+/// With an even number of members, both middle clocks count (see [TimeOfDay]). A silent member counts with its last
+/// known clock.
 ///
-/// Network delays make the own clock seem to be ahead. So by the median, values expire slightly late. It is used for
-/// counting lifetimes only if the difference exceeds the guard.
+/// Network delays make this node's clock seem to be ahead, so values expire slightly late by the median. When a
+/// lifetime is converted to an expiry time, such an apparent lead is corrected only if it exceeds
+/// [MembershipLimits#guardMillis].
 final class MedianClock {
 
     private final MembershipLimits limits;
@@ -22,7 +24,7 @@ final class MedianClock {
         this.limits = limits;
     }
 
-    /// Uses the own clock until others are known.
+    /// Starts with this node's own clock, which is used until other clocks are known.
     void begin(Now now) {
         time = TimeOfDay.own(now);
         baseMillis = time.baseMillis();
@@ -33,7 +35,7 @@ final class MedianClock {
         return time;
     }
 
-    /// Time has passed.
+    /// Updates the time on a tick.
     ///
     /// @param peers all other members
     void judge(Collection<PeerState> peers, Now now) {
@@ -62,8 +64,8 @@ final class MedianClock {
         }
     }
 
-    /// After a suspension of the machine its monotonic clock is behind. All other clocks then seem to be behind until
-    /// their nodes send a message.
+    /// Postpones the next comparison if the machine was suspended. Its monotonic clock is then behind, so all other
+    /// clocks seem to be behind until their nodes send a heartbeat.
     private void noticeSuspension(Now now) {
         long base = TimeOfDay.baseMillis(now);
         if (base - baseMillis > limits.guardMillis()) {

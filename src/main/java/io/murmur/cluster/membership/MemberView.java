@@ -5,14 +5,15 @@ import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.machine.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/// A member as this node knows it.
+/// The state of one member, as this node knows it.
 ///
-/// @param peer identity in its last accepted heartbeat, to which frames are addressed; null if there was none. Kept
-///     while the member is silent
-/// @param reachable whether it was heard of recently and, according to its last heartbeat, hears this node. A hint
-/// @param endpoints its addresses for clients; null exactly if `peer` is
-/// @param joined whether it was in the Pekko cluster at its last heartbeat
-/// @param answers whether its replicas answered and acknowledged at its last heartbeat
+/// @param peer the identity in the member's last accepted heartbeat, to which frames are addressed; null if there was
+///     none. It is kept while the member is silent
+/// @param reachable whether a message from the member arrived recently, and its heartbeats show that it also receives
+///     this node's. Only a hint
+/// @param endpoints the member's addresses for clients; null exactly if `peer` is null
+/// @param joined whether the member was in the Pekko cluster at its last heartbeat
+/// @param answers whether the member's replicas served reads and acknowledged writes at its last heartbeat
 public record MemberView(
         NodeId node,
         String name,
@@ -22,7 +23,7 @@ public record MemberView(
         boolean joined,
         boolean answers) {
 
-    /// Whether it can probably take part in a read or a write at the moment.
+    /// Returns whether the member can probably take part in a read or a write at the moment.
     public boolean counts() {
         return reachable && answers;
     }

@@ -9,25 +9,25 @@ import java.util.List;
 /// The inputs of [MembershipMachine].
 public sealed interface MembershipInput {
 
-    /// The node belongs to a cluster and can receive messages. The first input, sent once.
+    /// The node belongs to a cluster and can receive messages. This is the first input, and it is sent once.
     ///
-    /// @param dataDirectory the state of this node's own, as in [Ticked]
+    /// @param dataDirectory the state of this node's data directory
     record Started(OwnProgress dataDirectory) implements MembershipInput {}
 
-    /// A heartbeat arrived.
+    /// A heartbeat has arrived.
     ///
-    /// @param senderWallMillis the sender's wall clock when it sent it. It must be the plain clock: a hybrid time
-    ///     could have been advanced by other clocks, and would hide that this node is ahead
+    /// @param senderWallMillis the sender's wall time when it sent the heartbeat. It must not be a hybrid time,
+    ///     which other clocks could have advanced. That would hide that this node's clock is ahead
     record HeartbeatHeard(Heartbeat heartbeat, long senderWallMillis) implements MembershipInput {}
 
-    /// Frames of these nodes were accepted. Sent once for each batch of frames.
+    /// Frames from these nodes were accepted. Sent once for each batch of frames.
     record FramesHeard(List<NodeId> senders) implements MembershipInput {
         public FramesHeard {
             senders = List.copyOf(senders);
         }
     }
 
-    /// A member's process has closed its connections, and nothing accepts new ones at its address: it has ended, or
+    /// A member's process has closed its connections, and its address accepts no new ones. The process has ended or
     /// is cut off.
     ///
     /// @param boot the boot number of the process
@@ -39,9 +39,10 @@ public sealed interface MembershipInput {
     /// This node has joined or left the Pekko cluster.
     record TransportChanged(boolean joined) implements MembershipInput {}
 
-    /// Time has passed. Sent several times within [MembershipLimits#heartbeatMillis].
+    /// A timer tick. Ticks must arrive several times within [MembershipLimits#heartbeatMillis].
     ///
-    /// @param dataDirectory the state of this node's own
-    /// @param mayBeAlone whether an operator has allowed this node to decide without any other member
+    /// @param dataDirectory the state of this node's data directory
+    /// @param mayBeAlone whether an operator has allowed this node to serve without a confirmation by another
+    ///     member
     record Ticked(OwnProgress dataDirectory, boolean mayBeAlone) implements MembershipInput {}
 }

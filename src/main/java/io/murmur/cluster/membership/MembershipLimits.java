@@ -2,13 +2,13 @@ package io.murmur.cluster.membership;
 
 import io.murmur.machine.Invariant;
 
-/// Intervals and limits of the membership.
+/// The intervals and limits of failure detection and clock comparison.
 ///
-/// @param heartbeatMillis time between two heartbeats to the same member
-/// @param unreachableMillis time of silence after which a member counts as unreachable; several heartbeats long, since
-///     single ones may be lost
-/// @param guardMillis how far this node's clock may differ; much more than the network delay, which looks like a
-///     difference
+/// @param heartbeatMillis the time between two heartbeats to the same member
+/// @param unreachableMillis the silence after which a member counts as unreachable. It spans several heartbeats,
+///     because single ones may be lost
+/// @param guardMillis how far this node's clock may differ from the others. It must be much more than the network
+///     delay, which looks like a clock difference
 public record MembershipLimits(long heartbeatMillis, long unreachableMillis, long guardMillis) {
 
     public static final MembershipLimits DEFAULT = new MembershipLimits(250, 1_500, 500);
@@ -19,30 +19,31 @@ public record MembershipLimits(long heartbeatMillis, long unreachableMillis, lon
     private static final int HEARTBEATS_PER_DOUBT = 3;
 
     public MembershipLimits {
-        Invariant.check(heartbeatMillis > 0 && guardMillis > 0, "heartbeats take a while, and clocks differ a little");
+        Invariant.check(heartbeatMillis > 0 && guardMillis > 0, "the heartbeat interval and the clock guard must be positive");
         Invariant.check(
                 unreachableMillis >= HEARTBEATS_PER_SILENCE_MIN * heartbeatMillis,
                 () -> "a silence of " + unreachableMillis + " ms must be worth " + HEARTBEATS_PER_SILENCE_MIN
                         + " heartbeats, one each " + heartbeatMillis + " ms");
     }
 
-    /// Minimum time between two heartbeats. It is shorter than the interval, since a tick may come slightly early.
+    /// Returns the minimum time between two heartbeats. It is shorter than the interval, because a tick may come
+    /// slightly early.
     long pauseMillis() {
         return heartbeatMillis - heartbeatMillis / 10;
     }
 
-    /// Time over which clocks are compared.
+    /// Returns the length of the window over which clocks are compared.
     long windowMillis() {
         return HEARTBEATS_PER_WINDOW * heartbeatMillis;
     }
 
-    /// How long a member may report that it does not hear this process before that is believed. This node's next
-    /// heartbeat and the member's answer take up to two intervals.
+    /// Returns how long a member may report that it gets no heartbeats from this process before it counts as
+    /// unreachable. This node's next heartbeat and the member's reply take up to two intervals.
     long doubtMillis() {
         return HEARTBEATS_PER_DOUBT * heartbeatMillis;
     }
 
-    /// Time without any input, ticks included, after which this process was probably stopped itself.
+    /// Returns the time without any input, even ticks, after which this process assumes that it was paused itself.
     long stallMillis() {
         return HEARTBEATS_PER_STALL * heartbeatMillis;
     }

@@ -24,16 +24,18 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The membership of a node in a formed cluster, during the life of one process.
+/// The failure detector of a cluster member: a state machine that exchanges heartbeats with all other members.
+/// `MembershipActor` runs it for the life of the process.
 ///
-/// It sends a heartbeat to every other member after each [MembershipLimits#heartbeatMillis], and at once if a
-/// heartbeat asks for an answer or comes from an unknown process. Two processes know each other after two
-/// heartbeats, and know that both directions work after three. Results are published as [MembershipNotice]s.
+/// The machine sends a heartbeat to every other member once per [MembershipLimits#heartbeatMillis]. It also sends one
+/// at once if a received heartbeat asks for a reply or comes from an unknown process. Two processes know each other
+/// after two heartbeats. After three, they know that both directions work. Results are published as
+/// [MembershipNotice]s.
 ///
-/// Unsettled -> settled, once: every other member hears this process, or at least one does and
-/// [MembershipLimits#unreachableMillis] have passed ([StartConfirmation]). Until then this node's replicas neither
-/// answer nor acknowledge: another member may know that this data directory is an old copy, or the copy of a node that
-/// still runs.
+/// A process starts unconfirmed. Its start is confirmed when every other member has received its heartbeats, or when
+/// at least one has and [MembershipLimits#unreachableMillis] have passed ([StartConfirmation]). Until then, this
+/// node's replicas neither serve reads nor acknowledge writes. The reason is that another member may know that this
+/// data directory is an old copy, or the copy of a node that still runs.
 public final class MembershipMachine implements Machine<MembershipInput, Void> {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -48,7 +50,7 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
     private final MedianClock middleClock;
     private final StartConfirmation confirmation;
     private final RefusalLog refusals = new RefusalLog();
-    /// All other members.
+    /// The state of each other member.
     private final Map<NodeId, PeerState> peers = new LinkedHashMap<>();
 
     private FormedCluster formed;
@@ -67,11 +69,13 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
     private long savedAt;
     private @Nullable MembershipView published;
 
-    /// @param self this process
-    /// @param formed its cluster
-    /// @param endpoints addresses of this node for clients
-    /// @param memories what an earlier process of this node stored about the others
-    /// @param safeguards all of them, except in tests
+    /// Creates the machine.
+    ///
+    /// @param self the identity of this process
+    /// @param formed the cluster in its current epoch
+    /// @param endpoints this node's addresses for clients
+    /// @param memories the progress of the other members, as an earlier process of this node stored it
+    /// @param safeguards the enabled safety rules; all of them except in tests
     public MembershipMachine(
             Introduction self,
             FormedCluster formed,
@@ -82,7 +86,7 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         Invariant.check(
                 self.name().equals(formed.nameOf(self.node())),
                 () -> "node " + self.name() + " with id " + self.node() + " is not in its cluster");
-        Invariant.check(self.boot() != Contact.NOBODY, "no process has the boot that means nobody");
+        Invariant.check(self.boot() != Contact.NOBODY, "the boot number must not be the reserved value 0");
         this.self = self;
         this.formed = formed;
         this.endpoints = endpoints;
@@ -137,9 +141,9 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         }
     }
 
-    /// If this process was stopped for a while, messages have been waiting, and are older than they look. The
-    /// others were not silent, and their clocks are not behind. So nothing is judged before the waiting messages
-    /// are handled.
+    /// Compensates for a pause of this process. After a pause, the queued messages are older than they look. The
+    /// other members only seem to be silent, and their clocks only seem to be behind. The checks are therefore
+    /// postponed until the queued messages are handled.
     private void noticeStall(Now now) {
         long nanos = now.nanos() - inputAt;
         if (published != null && nanos > limits.stallMillis() * NANOS_PER_MILLI) {
@@ -168,7 +172,7 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         PeerState peer = peers.get(sender);
         switch (judge(heartbeat, peer, now)) {
             case HeartbeatVerdict.Accepted _ -> {
-                // A heartbeat of this process itself, from an address that leads back to this node, is ignored.
+                // The peer is null if this is the process's own heartbeat, sent to an address that leads back to it.
                 if (peer != null) {
                     accept(peer, heartbeat, senderWallMillis, now, out);
                 }
@@ -178,7 +182,8 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
                     peer.suspect(refused);
                 } else if (heartbeat.epoch() <= formed.epoch()
                         || !heartbeat.cluster().equals(formed.cluster())) {
-                    // Else the sender may be a member in an epoch that this node is about to learn.
+                    // A sender with a later epoch is not reported. It may be a new member that this node does not
+                    // know yet.
                     report(sender, refused, now, out);
                 }
             }
@@ -203,7 +208,7 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
                     + ours.synced() + " that this node's data directory lacks: it was put back to an older state"));
         }
         if (fresh) {
-            // The clock must be compared before the member counts as reachable, since expiry depends on it.
+            // Compare the clock before the member counts as reachable, because expiry depends on it.
             middleClock.compare(peers.values(), now);
         }
         if (fresh || heartbeat.contact().answer()) {
@@ -260,13 +265,14 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         if (settled) {
             return;
         }
-        // Who knows a later epoch confirms nothing: this node may have more replicas than it knows, or none.
+        // A peer with a later epoch cannot confirm the start: this node may have more replicas than it knows, or
+        // none.
         Predicate<PeerState> confirms = peer -> peer.hasHeardUs() && peer.epoch() <= formed.epoch();
         boolean byAll = peers.values().stream().allMatch(confirms);
         wasHeard |= peers.values().stream().anyMatch(confirms);
         if (confirmation.isGiven(byAll, wasHeard, now.hasReached(settledAt), mayBeAlone)) {
             settled = true;
-            // From now on other members count this node's replicas.
+            // Send heartbeats at once, so that the other members start to count this node's replicas.
             greetAll(now, out);
         }
     }
@@ -284,8 +290,8 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
                 new Heartbeat(formed.cluster(), self, formed.epoch(), endpoints, report, contact));
     }
 
-    /// Only the node with the lowest name may found the Pekko cluster, and only while no other member is in one. So
-    /// there is never a second Pekko cluster.
+    /// Publishes a notice when this node may found the Pekko cluster. Only the node with the lowest name may do so,
+    /// and only while no other member is in a Pekko cluster. This rules out a second Pekko cluster.
     private void judgeTransport(Now now, Outputs<Void> out) {
         boolean lowest = formed.members().getFirst().node().equals(self.node());
         boolean may = lowest && !joined && peers.values().stream().allMatch(peer -> peer.isSurelyOutside(now));

@@ -2,6 +2,6 @@ package io.murmur.cluster.membership;
 
 import io.murmur.machine.Message;
 
-/// What the membership reports to its own node.
+/// A notice that [MembershipMachine] publishes to the other parts of its node.
 public sealed interface MembershipNotice extends Message
         permits MembershipView, TransportNotice, HeartbeatRefused, PeerProgressTable, OldCopyRestored {}

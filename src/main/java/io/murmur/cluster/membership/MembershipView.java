@@ -4,36 +4,37 @@ import io.murmur.machine.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The state of all members as a node knows it at one moment. Immutable. Who is reachable and what the clocks say are
-/// hints, on which no safety guarantee depends. `isConfirmed` is none: it keeps the copy of a running node from
-/// acknowledging writes.
+/// The state of all members as one node knows it at one moment. Immutable.
 ///
-/// @param version rises with each view of a process, from 1
-/// @param members all members, this node included, sorted by name
-/// @param clock this node's wall clock compared with theirs
+/// Reachability and clocks are hints, on which no safety guarantee depends. Safety does depend on `isConfirmed`,
+/// which keeps the copy of a running node from acknowledging writes.
+///
+/// @param version increases with each view of a process, from 1
+/// @param members all members including this node, sorted by name
+/// @param clock this node's wall clock compared with the other members' clocks
 /// @param time the time of day according to most members
-/// @param isConfirmed whether this node may decide anything by itself, see [StartConfirmation]
+/// @param isConfirmed whether this node's start is confirmed, so that its replicas may serve; see [StartConfirmation]
 public record MembershipView(long version, List<MemberView> members, Clock clock, TimeOfDay time, boolean isConfirmed)
         implements MembershipNotice {
 
-    /// The difference between a node's wall clock and those of the others. While it is off, the node should not
-    /// create events.
+    /// The difference between this node's wall clock and those of the other members. While its clock is off, the
+    /// node should not create events.
     ///
-    /// @param isOff whether it differs from more than half of all members by more than the guard, in the same
-    ///     direction
-    /// @param leadMillis how far it is ahead of more than half of all members; negative if it is behind. 0 if too
-    ///     few clocks are known: in clusters of one or two nodes nobody can tell which clock is wrong. Updated in
-    ///     steps of [#LEAD_STEP_MILLIS]
+    /// @param isOff whether the clock differs from more than half of all members by more than
+    ///     [MembershipLimits#guardMillis], in the same direction
+    /// @param leadMillis how far the clock is ahead of more than half of all members; negative if it is behind. It
+    ///     is 0 if too few clocks are known, and always in clusters of one or two nodes, where the wrong clock
+    ///     cannot be identified. It is updated in steps of [#LEAD_STEP_MILLIS]
     public record Clock(boolean isOff, long leadMillis) {}
 
-    /// Smaller changes do not lead to a new view.
+    /// The smallest change of a clock difference that leads to a new view.
     public static final long LEAD_STEP_MILLIS = 50;
 
     public MembershipView {
         members = List.copyOf(members);
     }
 
-    /// The member with this id; null if there is none.
+    /// Returns the member with this id, or null if there is none.
     public @Nullable MemberView member(NodeId node) {
         for (MemberView member : members) {
             if (member.node().equals(node)) {

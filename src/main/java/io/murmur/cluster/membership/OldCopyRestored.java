@@ -1,7 +1,7 @@
 package io.murmur.cluster.membership;
 
-/// Another member knows a later state of this node's data directory: it was put back to an older one. The node must
-/// stop at once; going on would name new writes like old ones.
+/// Another member knows a later state of this node's data directory, so the directory was restored from an old copy.
+/// The node must stop at once. Otherwise it would reuse the ids of earlier writes.
 ///
-/// @param sentence what happened
+/// @param sentence a message that says what happened
 public record OldCopyRestored(String sentence) implements MembershipNotice {}

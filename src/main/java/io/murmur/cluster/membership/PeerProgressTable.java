@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What this node knows of the progress of other data directories. It is stored, because after a restart of all nodes
-/// it may be the only proof that a data directory is an old copy. Entries may be outdated, but are never too high.
+/// The progress of the other nodes' data directories, as this node knows it. The table is persisted, because after a
+/// restart of all nodes it may be the only proof that a data directory is an old copy. Entries may be outdated, but
+/// are never too high.
 public record PeerProgressTable(SortedMap<NodeId, PeerProgress> byNode) implements MembershipNotice {
 
     public static final PeerProgressTable NONE = new PeerProgressTable(new TreeMap<>());
@@ -44,7 +45,7 @@ public record PeerProgressTable(SortedMap<NodeId, PeerProgress> byNode) implemen
         int format = in.u8();
         if (format != FORMAT) {
             throw new MalformedBytes(
-                    "memories of data directories of format " + format + " are not known to this version");
+                    "peer progress tables of format " + format + " are not known to this version");
         }
         SortedMap<NodeId, PeerProgress> read = new TreeMap<>();
         for (int left = in.count(in.remaining()); left > 0; left--) {

@@ -9,9 +9,9 @@ import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
 import io.murmur.machine.Now;
 import org.jspecify.annotations.Nullable;
 
-/// What this process knows of another member.
+/// The state that [MembershipMachine] keeps about one other member.
 ///
-/// Unknown -> known: its first heartbeat was accepted. Later heartbeats replace the earlier ones.
+/// The member is unknown until its first heartbeat is accepted. Each later heartbeat replaces the previous one.
 final class PeerState {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -24,10 +24,11 @@ final class PeerState {
     private @Nullable Heartbeat last;
     private long saidHeartbeatAt;
     private long heardAt;
-    /// When it last reported that it hears this process. Meaningless if it never did.
+    /// The time at which the member last reported that it receives this process's heartbeats. Valid only if
+    /// `heardUs` is true.
     private long heardUsAt;
     private boolean heardUs;
-    /// Whether the known process seems to have ended since its last heartbeat.
+    /// Whether the member's known process seems to have ended since its last heartbeat.
     private boolean ended;
     private HeartbeatVerdict.@Nullable Refused suspicion;
     private PeerProgress remembered;
@@ -53,31 +54,32 @@ final class PeerState {
         return last != null;
     }
 
-    /// Whether it ever answered this process.
+    /// Returns whether the member's current process has ever confirmed a heartbeat of this process.
     boolean hasHeardUs() {
         return heardUs;
     }
 
-    /// The last epoch that it has said to know; 0 if it was not heard.
+    /// Returns the epoch in the member's last heartbeat, or 0 if there was none.
     long epoch() {
         return last == null ? 0 : last.epoch();
     }
 
-    /// Known progress of its data directory.
+    /// Returns the known progress of the member's data directory.
     PeerProgress remembered() {
         return remembered;
     }
 
-    /// The state against which its next heartbeat is checked. Only heartbeats prove that a certain process is alive.
-    /// Other frames contain no boot number here, so frames of a restarted process would make the previous one seem
-    /// alive for ever.
+    /// Returns the state against which the member's next heartbeat is checked.
+    ///
+    /// Only heartbeats prove that a particular process is alive. Other frames are recorded here without a boot
+    /// number, so the frames of a restarted process would make its predecessor seem alive forever.
     HeartbeatCheck.@Nullable Known known(Now now) {
         return last == null ? null : new HeartbeatCheck.Known(last.self(), hasSaidHeartbeatLately(now));
     }
 
-    /// Adopts an accepted heartbeat.
+    /// Records an accepted heartbeat.
     ///
-    /// @return whether it comes from another process than the previous one, or is the first
+    /// @return whether it is the first heartbeat, or comes from another process than the previous one
     boolean accept(Heartbeat heartbeat, long senderWallMillis, Now now) {
         boolean fresh = last == null || last.self().boot() != heartbeat.self().boot();
         if (fresh) {
@@ -98,21 +100,23 @@ final class PeerState {
         return fresh;
     }
 
-    /// Another process on its data directory sent a heartbeat while the known process still seems to be alive. A quick
-    /// restart looks the same. So there are two processes only if the known one sends another heartbeat.
+    /// Records that another process on the member's data directory sent a heartbeat while the known process still
+    /// seems to be alive. A quick restart looks the same, so two processes are proven only if the known one sends
+    /// another heartbeat.
     void suspect(HeartbeatVerdict.Refused copied) {
         suspicion = copied;
     }
 
-    /// The suspicion that the known process has just confirmed with a heartbeat; null if there was none.
+    /// Returns and clears the rejection that [#suspect] recorded, or returns null if there is none. Called after a
+    /// heartbeat of the known process, which confirms the suspicion.
     HeartbeatVerdict.@Nullable Refused takeSuspicion() {
         HeartbeatVerdict.Refused confirmed = suspicion;
         suspicion = null;
         return confirmed;
     }
 
-    /// The process with this boot number seems to have ended. Its last frames may still arrive, so only a heartbeat
-    /// proves the opposite.
+    /// Records that the process with this boot number seems to have ended. Its last frames may still arrive, so
+    /// only a heartbeat proves that it is alive.
     void end(long boot) {
         ended = last != null && last.self().boot() == boot;
     }
@@ -121,19 +125,20 @@ final class PeerState {
         heardAt = now.nanos();
     }
 
-    /// This process was stopped, so the others only seemed to be silent.
+    /// Discounts a pause of this process, during which the member only seemed to be silent.
     void forgiveSilence(long nanos) {
         heardAt += nanos;
         heardUsAt += nanos;
     }
 
-    /// The boot number for the next heartbeat to this member, if it was heard of recently.
+    /// Returns the value of [Contact#hears] for the next heartbeat to this member: the member's boot number if a
+    /// message from it arrived recently, and otherwise [Contact#NOBODY].
     long heardBoot(Now now) {
         return last != null && isHeard(now) ? last.self().boot() : Contact.NOBODY;
     }
 
-    /// Whether a Pekko cluster may be founded without this member: it has reported recently, and after this process
-    /// started, that it is in none.
+    /// Returns whether the member is certainly in no Pekko cluster. It must have reported so recently, and after
+    /// this process started.
     boolean isSurelyOutside(Now now) {
         return last != null
                 && hasSaidHeartbeatLately(now)
@@ -158,8 +163,9 @@ final class PeerState {
         return heartbeat.contact().hears() == ownBoot;
     }
 
-    /// A report that it does not hear this process may be outdated: after a pause of this process, the next heartbeat
-    /// corrects it. So it is believed only after some time.
+    /// Returns whether the member has recently reported that it receives this process's heartbeats. A negative
+    /// report is believed only after some time, because after a pause of this process the next heartbeat corrects
+    /// it.
     private boolean hasHeardUsLately(Heartbeat heartbeat, Now now) {
         return hearsUs(heartbeat) || (heardUs && now.nanos() - heardUsAt <= doubtNanos);
     }

@@ -7,8 +7,8 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Decides which refusals are logged: one for each process and reason within [#PAUSE_MILLIS], and at most [#PLACES] in
-/// total, so that invented ids cannot fill the log.
+/// Limits how often rejected heartbeats are logged. Within [#PAUSE_MILLIS], it allows one line for each node and
+/// reason, and at most [#PLACES] lines in total, so that invented ids cannot fill the log.
 final class RefusalLog {
 
     static final long PAUSE_MILLIS = 10_000;
@@ -16,7 +16,7 @@ final class RefusalLog {
 
     private record Entry(NodeId node, HeartbeatVerdict.Reason reason) {}
 
-    /// When each refusal may be logged again, the earliest first.
+    /// The time at which each rejection may be logged again, earliest first.
     private final Map<Entry, Long> silentUntil = new LinkedHashMap<>();
 
     boolean isWorthSaying(NodeId node, HeartbeatVerdict.Reason reason, Now now) {

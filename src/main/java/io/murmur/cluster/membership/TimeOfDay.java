@@ -4,17 +4,18 @@ import io.murmur.machine.Now;
 
 /// The time of day according to most members, computed from this process's own clocks.
 ///
-/// Sometimes nobody can tell which clock is right, as in a cluster of two nodes. Then there are two times: values
-/// expire by the earlier one, and lifetimes are added to the later one. So no wrong clock makes a value expire early.
+/// Sometimes the correct clock cannot be identified, as in a cluster of two nodes. There are then two times. Values
+/// expire by the earlier time, and lifetimes are added to the later time. A wrong clock therefore never makes a value
+/// expire early.
 ///
-/// @param baseMillis difference between the own wall clock and the monotonic clock at the last comparison
-/// @param leadMillis how far the own wall clock is ahead of the time for expiry
-/// @param latestLeadMillis how far it is ahead of the time for lifetimes; at most `leadMillis`
+/// @param baseMillis the difference between this node's wall clock and its monotonic clock at the last comparison
+/// @param leadMillis how far this node's wall clock is ahead of the time for expiry
+/// @param latestLeadMillis how far this node's wall clock is ahead of the time for lifetimes; at most `leadMillis`
 public record TimeOfDay(long baseMillis, long leadMillis, long latestLeadMillis) {
 
     private static final long AGREES_MILLIS = 1_000;
 
-    /// The own wall clock alone.
+    /// Returns the time by this node's wall clock alone.
     public static TimeOfDay own(Now now) {
         return new TimeOfDay(baseMillis(now), 0, 0);
     }
@@ -23,28 +24,31 @@ public record TimeOfDay(long baseMillis, long leadMillis, long latestLeadMillis)
         return now.ownMillis() - ClockOffsetWindow.monotonicMillis(now.nanos());
     }
 
-    /// The time that decides whether values have expired. It is not affected if the own wall clock is set.
+    /// Returns the time that decides whether values have expired. Setting this node's wall clock does not affect
+    /// it.
     public long wallMillis(long nanos) {
         return ClockOffsetWindow.monotonicMillis(nanos) + baseMillis - leadMillis;
     }
 
-    /// The time to which lifetimes are added. If the wall clock has jumped ahead of the monotonic clock, the machine
-    /// may have been suspended; then the wall clock is right. But a clock that was far behind, and now shows the
-    /// time of the others, was corrected: its old difference must not be added.
+    /// Returns the time to which lifetimes are added.
     ///
-    /// @param ownMillis the own wall clock
+    /// If the wall clock has jumped ahead of the monotonic clock, the machine may have been suspended, and then the
+    /// wall clock is right. However, a clock that was far behind and now agrees with the other members was
+    /// corrected, so its old offset must not be applied.
+    ///
+    /// @param ownMillis this node's wall time
     public long latestMillis(long nanos, long ownMillis) {
         long steady = ClockOffsetWindow.monotonicMillis(nanos) + baseMillis - latestLeadMillis;
         boolean wasCorrected = latestLeadMillis < -2 * AGREES_MILLIS && Math.abs(ownMillis - steady) <= AGREES_MILLIS;
         return Math.max(steady, wasCorrected ? ownMillis : ownMillis - latestLeadMillis);
     }
 
-    /// The difference between the two times.
+    /// Returns the difference between the time for lifetimes and the time for expiry.
     public long unsureMillis() {
         return leadMillis - latestLeadMillis;
     }
 
-    /// Whether `other` is another time, or its clocks have drifted apart.
+    /// Returns whether any offset in `other` differs by at least [MembershipView#LEAD_STEP_MILLIS].
     boolean differsFrom(TimeOfDay other) {
         return isApart(baseMillis, other.baseMillis)
                 || isApart(leadMillis, other.leadMillis)

@@ -1,17 +1,26 @@
-/// Who of a formed cluster is there: heartbeats between its members, and what is made of them.
+/// Failure detection and clock comparison between the members of a cluster.
 ///
-/// Every member sends a heartbeat to every other at a steady pace (all to all: clusters are small), checks each
-/// heartbeat it hears ([io.murmur.cluster.bootstrap.heartbeat.HeartbeatCheck]), and publishes a [MembershipView]
-/// whenever what it believes has changed. Four uses: routing and hints ask who is reachable; frames are addressed to
-/// the incarnation and boot learned here; no events are created while this node's clock is off; values end by the clock
-/// that most members have ([TimeOfDay]).
+/// Every member sends a heartbeat to every other member at a fixed interval. All-to-all heartbeats are affordable
+/// because clusters are small. A member checks each heartbeat that it receives
+/// ([io.murmur.cluster.bootstrap.heartbeat.HeartbeatCheck]), and publishes a [MembershipView] whenever its knowledge
+/// changes. The view has four uses:
 ///
-/// Invariants: a peer is known only by an accepted heartbeat; a process is never replaced by another on the same data
-/// directory while the first is still speaking. Reachability and clocks are hints and never part of a safety
-/// argument: nothing becomes wrong when a view is, only slower, or refused. Safety does depend on
-/// [StartConfirmation], which keeps the copy of a running node from acknowledging writes. Entry class:
-/// [MembershipMachine]. What is not here: how a cluster comes about (`cluster.bootstrap`), which nodes hold which
-/// replicas (`cluster.ring`).
+/// - Routing and hinted handoff ask which members are reachable.
+/// - Frames are addressed to the incarnation and boot number in the view.
+/// - A node creates no events while its clock is off.
+/// - Values expire by the clock of the majority ([TimeOfDay]).
+///
+/// Invariants:
+///
+/// - A peer becomes known only through an accepted heartbeat.
+/// - A process is never replaced by another one on the same data directory while it still sends heartbeats.
+///
+/// Reachability and clocks are hints, and no safety argument uses them. A wrong view can only make requests slower or
+/// get them rejected. Safety does depend on [StartConfirmation], which keeps the copy of a running node from
+/// acknowledging writes.
+///
+/// Start with [MembershipMachine]. `cluster.bootstrap` forms the cluster, and `cluster.ring` assigns replicas to
+/// nodes.
 @NullMarked
 package io.murmur.cluster.membership;
 

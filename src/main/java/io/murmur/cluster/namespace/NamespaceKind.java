@@ -1,7 +1,7 @@
 package io.murmur.cluster.namespace;
 
-/// How the keys of a namespace are stored, and so which code serves them. Switch over it where the kinds need
-/// different handling, so that a new kind does not compile until it is handled.
+/// How the keys of a namespace are stored, which determines the code that serves them. Use a `switch` wherever the
+/// kinds need different handling, so that the compiler reports every place that a new kind affects.
 public sealed interface NamespaceKind {
 
     /// Replicas merge concurrent writes: `active` and `passive`.

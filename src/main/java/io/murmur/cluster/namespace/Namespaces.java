@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the namespace of a key by its prefix up to the first `:`. Keys without a configured prefix belong to the
-/// default namespace. A namespace holds in all numbered databases. Immutable.
+/// default namespace. A namespace applies to all numbered databases. Immutable.
 public final class Namespaces implements NamespaceSource {
 
     private static final byte SEPARATOR = ':';
@@ -25,6 +25,8 @@ public final class Namespaces implements NamespaceSource {
     private final int reservedPlace;
     private final String reserved;
 
+    /// Creates the set of namespaces.
+    ///
     /// @param fallback the default namespace
     /// @param named the other namespaces, with distinct names
     public Namespaces(Namespace fallback, List<Namespace> named) {
@@ -55,23 +57,24 @@ public final class Namespaces implements NamespaceSource {
         return (name + (char) SEPARATOR).getBytes(StandardCharsets.UTF_8);
     }
 
-    /// The same namespaces while their quorums, or the number of replicas, change.
+    /// Returns a copy for the time during which a plan changes the quorums or the number of replicas.
     ///
-    /// @param reserved a namespace that is being added or changes its protocol, so that its keys must not be
-    ///     used; null if there is none
+    /// @param reserved a namespace that is being added or changes its protocol, so that its keys must not be used;
+    ///     null if there is none
     public Namespaces changing(@Nullable String reserved) {
         return new Namespaces(fallback, named, groupRanges, true, reserved);
     }
 
-    /// The same namespaces with other numbers for their Raft groups.
+    /// Returns a copy with other ranges of numbers for the Raft groups.
     ///
-    /// @param ranges see [#groupRangeAt], in the order of [#all]
+    /// @param ranges the range of each namespace (see [#groupRangeAt]), in the order of [#all]
     public Namespaces withGroupRanges(List<Integer> ranges) {
         return new Namespaces(fallback, named, ranges, false, null);
     }
 
-    /// Which range of numbers the Raft groups of a namespace have. It is the namespace's place in [#all] until a
-    /// protocol changes. A range is never used twice, so new groups cannot meet the logs and rows of earlier ones.
+    /// Returns the range of numbers for the Raft groups of the namespace at the index `place` of [#all]. The range
+    /// equals the index until a protocol changes. A range is never reused, so new groups cannot find the logs and
+    /// rows of earlier ones.
     public int groupRangeAt(int place) {
         return groupRanges.get(place);
     }
@@ -81,31 +84,32 @@ public final class Namespaces implements NamespaceSource {
         return this;
     }
 
-    /// Whether some keys must not be used at the moment.
+    /// Returns whether a namespace is reserved, so that its keys must not be used at the moment.
     public boolean hasReserved() {
         return !reserved.isEmpty();
     }
 
-    /// The name of the namespace whose keys must not be used; empty if there is none.
+    /// Returns the name of the namespace whose keys must not be used, or an empty string if there is none.
     public String reserved() {
         return reserved;
     }
 
-    /// Whether a key belongs to a namespace that is being added or changes its protocol.
+    /// Returns whether a key belongs to a namespace that is being added or changes its protocol.
     public boolean isReserved(Key key) {
         return reservedPrefix != null
                 ? hasPrefix(key, reservedPrefix)
                 : reservedPlace >= 0 && placeOf(key) == reservedPlace;
     }
 
-    /// The least W at which a write may have been acknowledged, unless its client asked for less.
+    /// Returns the smallest W with which a write may have been acknowledged, unless its client asked for a smaller
+    /// one.
     public int writeQuorumMin() {
         return isChanging
                 ? 1
                 : all.stream().mapToInt(Namespace::writeQuorum).min().orElse(1);
     }
 
-    /// The same of W and R.
+    /// Returns the smaller of [#writeQuorumMin] and the smallest R.
     public int quorumMin() {
         return Math.min(
                 writeQuorumMin(),
@@ -120,12 +124,12 @@ public final class Namespaces implements NamespaceSource {
         return named;
     }
 
-    /// Whether any namespace uses sloppy quorums.
+    /// Returns whether any namespace uses sloppy quorums.
     public boolean anySloppy() {
         return fallback.sloppy() || named.stream().anyMatch(Namespace::sloppy);
     }
 
-    /// The greatest write quorum of all sloppy namespaces; 0 if there is none.
+    /// Returns the largest write quorum of all sloppy namespaces, or 0 if there is none.
     public int sloppyWriteQuorumMax() {
         int most = fallback.sloppy() ? fallback.writeQuorum() : 0;
         for (Namespace namespace : named) {
@@ -134,7 +138,7 @@ public final class Namespaces implements NamespaceSource {
         return most;
     }
 
-    /// The greatest read quorum of all namespaces.
+    /// Returns the largest read quorum of all namespaces.
     public int readQuorumMax() {
         int most = fallback.readQuorum();
         for (Namespace namespace : named) {
@@ -143,7 +147,7 @@ public final class Namespaces implements NamespaceSource {
         return most;
     }
 
-    /// All namespaces in a fixed order, the default one first.
+    /// Returns all namespaces in a fixed order, with the default namespace first.
     public List<Namespace> all() {
         return all;
     }
@@ -153,7 +157,7 @@ public final class Namespaces implements NamespaceSource {
         return all.get(placeOf(key));
     }
 
-    /// The place of the key's namespace in [#all].
+    /// Returns the index of the key's namespace in [#all].
     public int placeOf(Key key) {
         for (int i = 0; i < prefixes.size(); i++) {
             if (hasPrefix(key, prefixes.get(i))) {

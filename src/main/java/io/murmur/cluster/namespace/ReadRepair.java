@@ -2,11 +2,11 @@ package io.murmur.cluster.namespace;
 
 /// How a read repairs replicas that are behind.
 public enum ReadRepair {
-    /// It sends them the missing data, and answers when enough replicas hold what it returns. If reads ask a majority,
-    /// a later read never returns older data.
+    /// The read sends the missing data to those replicas, and replies when enough replicas hold its result. If
+    /// reads ask a majority, a later read never returns older data.
     BLOCKING,
-    /// It answers at once, and sends them the missing data.
+    /// The read replies at once, and sends the missing data in the background.
     ASYNC,
-    /// It only answers. Exchanges repair them later.
+    /// The read repairs nothing. Anti-entropy repairs the replicas later.
     OFF
 }

@@ -6,19 +6,18 @@ import org.jspecify.annotations.Nullable;
 
 /// How writes reach the replicas of a key.
 public enum ReplicationProtocol {
-    /// Synchronous: the coordinator sends a write to all replicas, and acknowledges it when W hold it.
+    /// Synchronous: the coordinator sends a write to all replicas, and acknowledges it when W replicas hold it.
     ACTIVE,
-    /// Asynchronous: the coordinator acknowledges a write when it holds it durably itself. The other replicas fetch
-    /// it.
+    /// Asynchronous: the coordinator acknowledges a write when the write is durable on its own node. The other
+    /// replicas fetch it later.
     PASSIVE,
-    /// One replica leads and decides the order of commands (Raft). It answers when a majority holds what they
-    /// changed.
+    /// One replica is the leader and orders the commands (Raft). It replies when a majority has stored the changes.
     RAFT,
 
     /// Each key is a register that a majority of its replicas decides, without a leader (Paxos).
     PAXOS;
 
-    /// The protocol that settings call so; null if this version has none.
+    /// Returns the protocol with this name in the settings, or null if this version has none.
     public static @Nullable ReplicationProtocol named(@Nullable String word) {
         return Arrays.stream(values())
                 .filter(one -> one.word().equals(word))
@@ -26,12 +25,12 @@ public enum ReplicationProtocol {
                 .orElse(null);
     }
 
-    /// Its name in settings and messages.
+    /// Returns the name that is used in settings and messages.
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /// The kind of a namespace with this protocol.
+    /// Returns the kind of a namespace with this protocol.
     public NamespaceKind kind(boolean together) {
         return switch (this) {
             case ACTIVE, PASSIVE -> new NamespaceKind.Leaderless();

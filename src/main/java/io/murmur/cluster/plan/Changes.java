@@ -24,7 +24,7 @@ final class Changes {
         this.next = next;
     }
 
-    /// Commits the draft.
+    /// Commits the draft: applies its changes, and starts a plan or extends the running one.
     ///
     /// @throws PlanRefused when a change is not possible
     static void commit(NextEpoch next) {
@@ -40,7 +40,8 @@ final class Changes {
             changes.apply(change);
         }
         if (running == null && !wanted.equals(next.rules)) {
-            // Nothing that was begun with the old quorums alone succeeds from now on.
+            // Raise the epoch of every partition, so that no operation that began with only the old quorums can
+            // succeed.
             next.sets.replaceAll(set -> new PartitionMap.ReplicaSet(next.last.epoch() + 1, set.nodes(), set.move()));
         }
         next.aim(next.draft, wanted);
@@ -79,7 +80,8 @@ final class Changes {
         return member;
     }
 
-    /// A member is active from the commit on, before it has any data.
+    /// Returns the explanation of why an active member cannot join. A member is active from the commit on, even
+    /// before it has any data.
     private String activeBecause(String name) {
         Member before = next.last.member(name);
         Planning.Plan running = next.last.planning().plan();
@@ -96,7 +98,7 @@ final class Changes {
     }
 
     private void leave(Member member) {
-        // After an abort a node may wait, and still have rows to hand over.
+        // After an abort, a node may be waiting and still have rows to hand over.
         boolean holdsNothing =
                 member.state() == State.WAITING && !next.last.partitionMap().names(member.node());
         if (holdsNothing && !isReachable(member)) {
@@ -116,7 +118,8 @@ final class Changes {
         }
     }
 
-    /// A node that is lost already may get another heir.
+    /// Declares the node `name` lost, and returns its entry as a member. If the node is already lost, this only
+    /// changes its replacement.
     private Member lose(String name, String heir) {
         Lost known = next.members.containsKey(name)
                 ? null
@@ -135,7 +138,8 @@ final class Changes {
         return member;
     }
 
-    /// Without a majority a partition may lack what was acknowledged, and its log can elect nobody.
+    /// Refuses the loss if a partition would keep no majority. Such a partition may lack acknowledged writes, and
+    /// its Raft group cannot elect a leader.
     private void requireMajorities(String name) {
         Set<NodeId> gone = new TreeSet<>();
         next.lost.forEach(one -> gone.add(one.was().node()));

@@ -18,7 +18,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The next epoch of a cluster while it is being put together. Mutable.
+/// A mutable builder for the next epoch of a cluster. It starts as a copy of the last epoch, and [#finish] returns
+/// the result.
 
 final class NextEpoch {
 
@@ -44,7 +45,8 @@ final class NextEpoch {
         this.rules = last.rules();
         this.plan = last.planning().plan();
         this.outcome = last.planning().outcome();
-        // From the second epoch on, the lists themselves have the order in which clients are sent to the replicas.
+        // From the second epoch on, each replica list is stored in the order in which clients are sent to the
+        // replicas.
         List<List<NodeId>> contacts = ContactOrder.of(last.partitionMap());
         this.sets = new ArrayList<>();
         for (PartitionMap.ReplicaSet set : last.partitionMap().replicaSets()) {
@@ -56,13 +58,16 @@ final class NextEpoch {
         members.put(member.name(), member);
     }
 
-    /// Takes a member out. A lost node whose heir it was waits for no other node of that name.
+    /// Removes a member. If it was to replace a lost node, the lost node no longer waits for a replacement of that
+    /// name.
     void remove(String name) {
         if (members.remove(name) != null) {
             lost.replaceAll(one -> one.heir().equals(name) ? new Lost(one.was(), "") : one);
         }
     }
 
+    /// Returns the member called `name`.
+    ///
     /// @throws PlanRefused when there is none
     Member member(String name) {
         Member member = members.get(name);
@@ -77,16 +82,16 @@ final class NextEpoch {
         return new PartitionMap(last.epoch() + 1, last.partitionMap().partitions(), sets);
     }
 
-    /// The lost nodes whose heirs have not come yet.
+    /// Returns the lost nodes whose replacements have not joined yet.
     List<Lost> unclaimed() {
         return lost.stream()
                 .filter(one -> !one.heir().isEmpty() && !members.containsKey(one.heir()))
                 .toList();
     }
 
-    /// Begins a plan, or gives the running one a new target. Moves that are under way go on.
+    /// Starts a plan, or gives the running plan a new target. Moves that are in progress continue.
     ///
-    /// @param wanted the rules in the end
+    /// @param wanted the rules at the end of the plan
     void aim(List<Planning.Change> changes, FormedCluster.Rules wanted) {
         List<Placement.Member> holders = Stream.concat(
                         members.values().stream().filter(member -> member.state() == State.ACTIVE),
@@ -120,7 +125,7 @@ final class NextEpoch {
                 before != null && before.isPaused());
     }
 
-    /// A list in which heirs stand in the places of lost nodes.
+    /// Substitutes the replacements for the lost nodes in `nodes`, and returns the list.
     private List<NodeId> inherited(List<NodeId> nodes) {
         for (Lost one : lost) {
             Member heir = members.get(one.heir());
@@ -131,7 +136,7 @@ final class NextEpoch {
         return nodes;
     }
 
-    /// Ends the plan. Lost nodes that have no places left need no heirs.
+    /// Ends the plan with the outcome `how`. A lost node that the map no longer lists needs no replacement.
     void end(String how) {
         PartitionMap map = map();
         lost.replaceAll(one -> map.names(one.was().node()) ? one : new Lost(one.was(), ""));
@@ -153,7 +158,8 @@ final class NextEpoch {
                 new Planning(draft, plan, outcome));
     }
 
-    /// Stewards stay while they can. New ones are members that hold data and are there, from other zones if possible.
+    /// Chooses the stewards of the next epoch. The current stewards stay if they can. New stewards are reachable
+    /// members that hold data, from different zones if possible.
     private List<NodeId> stewards(List<NodeId> holders) {
         List<NodeId> before = last.stewards().nodes();
         List<Member> candidates = new ArrayList<>(members.values());

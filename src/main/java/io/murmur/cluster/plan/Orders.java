@@ -12,8 +12,8 @@ import io.murmur.machine.NodeId;
 import java.util.List;
 import java.util.Objects;
 
-/// What operators and new nodes ask of a cluster. Each order turns an epoch into a proposal for the next one, or throws
-/// [PlanRefused].
+/// The requests with which operators and joining nodes change a cluster. Each of them turns the last epoch into a
+/// proposal for the next one, or throws [PlanRefused]. All methods are pure functions.
 
 public final class Orders {
 
@@ -21,13 +21,13 @@ public final class Orders {
 
     /// A node that asks to become a member.
     ///
-    /// @param hasToken whether it has shown a join token of this cluster
-    /// @param atOnce whether it gets its replicas without a plan of an operator
+    /// @param hasToken whether the node has presented a join token of this cluster
+    /// @param atOnce whether the node gets its replicas at once, without an operator's plan
     public record Applicant(String name, NodeId node, String address, boolean hasToken, boolean atOnce) {}
 
     private Orders() {}
 
-    /// Adds changes to the draft, if they could be committed.
+    /// Adds changes to the draft, after checking that they could be committed.
     public static FormedCluster draft(FormedCluster last, Viewpoint viewpoint, List<Planning.Change> changes) {
         NextEpoch next = new NextEpoch(last, viewpoint);
         for (Planning.Change change : changes) {
@@ -43,8 +43,8 @@ public final class Orders {
         return drafted;
     }
 
-    /// Refuses a change of replicas or namespaces while a plan runs. Call it before the change is compared with the
-    /// rules in force, which that plan may be about to replace.
+    /// Refuses a change of replicas or namespaces while a plan runs. Must be called before the change is compared
+    /// with the current rules, because that plan may be about to replace them.
     public static void requireNoPlan(FormedCluster last) {
         Planning.Plan plan = last.planning().plan();
         if (plan != null) {
@@ -53,7 +53,7 @@ public final class Orders {
         }
     }
 
-    /// The refusal of a change of replicas or namespaces that asks for the rules in force.
+    /// Returns the error for a change of replicas or namespaces that requests the current rules.
     public static PlanRefused nothingToChange(FormedCluster last) {
         return last.planning().draft().stream()
                 .filter(change -> change.rules() != null)
@@ -63,7 +63,7 @@ public final class Orders {
                 .orElseGet(() -> new PlanRefused("that is how it is already"));
     }
 
-    /// The epoch that a commit would propose, without the nodes that are announced and have not come yet.
+    /// Returns the epoch that a commit would propose. Announced nodes that have not asked to join yet are omitted.
     public static FormedCluster preview(FormedCluster last, Viewpoint viewpoint) {
         NextEpoch next = new NextEpoch(last, viewpoint);
         next.draft.removeIf(change -> isAnnounced(change) && last.member(change.name()) == null);
@@ -71,12 +71,13 @@ public final class Orders {
         return next.finish();
     }
 
-    /// Whether a change names the address of a node that is to join, so that its certificate is accepted.
+    /// Returns whether a change announces the address of a node that will join, so that its certificate is
+    /// accepted.
     public static boolean isAnnounced(Planning.Change change) {
         return change.kind() == Planning.Kind.JOIN && !change.value().isEmpty();
     }
 
-    /// Begins to carry out the draft.
+    /// Commits the draft, which starts its execution.
     public static FormedCluster commit(FormedCluster last, Viewpoint viewpoint) {
         NextEpoch next = new NextEpoch(last, viewpoint);
         if (next.draft.isEmpty()) {
@@ -86,7 +87,7 @@ public final class Orders {
         return next.finish();
     }
 
-    /// Lets no further move begin, or again.
+    /// Pauses or resumes the running plan. While it is paused, no further move begins.
     public static FormedCluster pause(FormedCluster last, Viewpoint viewpoint, boolean pauses) {
         NextEpoch next = new NextEpoch(last, viewpoint);
         next.plan = running(next).paused(pauses);
@@ -101,8 +102,8 @@ public final class Orders {
         return plan;
     }
 
-    /// Forgets the draft; if there is none, ends the running plan. Replicas that have moved stay where they are. If
-    /// some partitions have another number of them already, they go back to the old one.
+    /// Discards the draft or, if there is none, aborts the running plan. Replicas that have moved stay where they
+    /// are. Partitions whose number of replicas has already changed return to the old number.
     public static FormedCluster abort(FormedCluster last, Viewpoint viewpoint) {
         NextEpoch next = new NextEpoch(last, viewpoint);
         if (!next.draft.isEmpty()) {
@@ -133,7 +134,7 @@ public final class Orders {
         return next.finish();
     }
 
-    /// Makes a node a member.
+    /// Admits a node as a member.
     public static FormedCluster admit(FormedCluster last, Viewpoint viewpoint, Applicant applicant) {
         NextEpoch next = new NextEpoch(last, viewpoint);
         String name = applicant.name();
@@ -147,7 +148,8 @@ public final class Orders {
                     + " murmur plan token shows it");
         }
         requireFree(applicant.address(), name, next);
-        // An heir at the address that all files have for its name follows them when they change.
+        // If a replacement runs at the address that is configured for its name, it follows later changes of the
+        // configuration.
         boolean isFixed = !applicant.address().equals(viewpoint.addresses().get(name));
         Member member = new Member(name, applicant.node()).at(applicant.address(), isFixed);
         if (predecessor != null) {
@@ -189,12 +191,13 @@ public final class Orders {
         }
     }
 
-    /// An epoch that changes nothing, except stewards that cannot stay.
+    /// Returns an epoch that changes nothing except the stewards, where that is necessary.
     public static FormedCluster renew(FormedCluster last, Viewpoint viewpoint) {
         return new NextEpoch(last, viewpoint).finish();
     }
 
-    /// Whether [#renew] would name more stewards. A recovery leaves as few as there are nodes at that moment.
+    /// Returns whether [#renew] would choose more stewards. After a recovery, there are only as many stewards as
+    /// nodes remained.
     public static boolean lacksStewards(FormedCluster last, Viewpoint viewpoint) {
         int stewards = last.stewards().nodes().size();
         return stewards < FormedCluster.Stewards.countAmong(last.members().size())

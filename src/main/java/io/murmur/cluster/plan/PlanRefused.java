@@ -1,6 +1,7 @@
 package io.murmur.cluster.plan;
 
-/// A change cannot be made. The message says why and what to do instead, as a part of a sentence.
+/// Thrown when a requested change of the cluster is not possible. The message says why, and what to do instead. It is
+/// worded to be embedded in a longer sentence.
 public final class PlanRefused extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -13,38 +13,42 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// What a node proposes by itself to carry out a plan, once it has done its part.
+/// Computes the epochs that a node proposes by itself to advance a plan, once it has done its part of the work.
 ///
-/// A plan moves replicas first. If it changes the rules, each member then catches up in all its partitions, and a
-/// namespace that is added or changes its protocol is searched for keys. Nodes that were to leave take themselves out,
-/// and the plan ends.
+/// A plan has these phases:
+///
+/// 1. Replicas are moved.
+/// 2. If the plan changes the rules, each member catches up in all its partitions.
+/// 3. If a namespace is added or changes its protocol, one node searches it for keys.
+/// 4. The leaving nodes remove themselves, and the plan ends.
 public final class Steps {
 
-    /// How the outcome of a plan begins that was carried out to its end.
+    /// The prefix of the outcome message of a plan that has completed.
     public static final String DONE = "The last plan is done: ";
 
-    /// Whether the namespace that is being added, or changes its protocol, has keys.
+    /// The result of the search for keys in the namespace that is being added or changes its protocol.
     public enum Prefix {
         UNKNOWN,
         FREE,
         USED
     }
 
-    /// What a node has done.
+    /// The work that a node has completed.
     ///
-    /// @param emptyEpoch the last epoch in which it kept nothing for others
-    /// @param prefix as far as it has searched, see [#searches]
+    /// @param emptyEpoch the last epoch in which the node held no rows for other nodes
+    /// @param prefix the result of the node's search so far, see [#searches]
     public record Facts(Moves.Done done, long emptyEpoch, Prefix prefix) {}
 
     private Steps() {}
 
-    /// Whether a node has to catch up in all its partitions now.
+    /// Returns whether a node has to catch up in all its partitions now.
     public static boolean catchesUpAll(FormedCluster formed, NodeId node) {
         Planning.Plan plan = formed.planning().plan();
         return plan != null && plan.awaited().contains(node) && Moves.left(formed.partitionMap(), plan.target()) == 0;
     }
 
-    /// Whether a node has to search for keys of the reserved namespace. All members refuse them by now.
+    /// Returns whether a node has to search for keys of the reserved namespace. At this point all members reject
+    /// such keys.
     public static boolean searches(FormedCluster formed, NodeId node) {
         Planning.Plan plan = formed.planning().plan();
         return plan != null
@@ -53,14 +57,14 @@ public final class Steps {
                 && formed.nodes().getFirst().equals(node);
     }
 
-    /// Whether there is anything to do: a plan, or moves that an aborted one has left.
+    /// Returns whether there is work to do: a plan, or moves that remain from an aborted plan.
     public static boolean isDue(FormedCluster formed) {
         return formed.planning().plan() != null
                 || formed.partitionMap().replicaSets().stream().anyMatch(set -> set.move() != null);
     }
 
-    /// Whether `self` will be able to take more steps in a moment, which one epoch could carry together: it has not
-    /// caught up in all partitions that come to it, or has none of those while other nodes do.
+    /// Returns whether `self` should delay its proposal, so that one epoch can carry several steps. That is the
+    /// case if it has not caught up in all its incoming partitions, or if it has none while other nodes do.
     public static boolean awaitsMore(FormedCluster formed, NodeId self, Moves.Done done) {
         boolean catchesUp = false;
         boolean othersDo = false;
@@ -78,7 +82,7 @@ public final class Steps {
         return othersDo && !catchesUp;
     }
 
-    /// The next epoch; null if `self` has nothing to propose.
+    /// Returns the next epoch, or null if `self` has nothing to propose.
     public static @Nullable FormedCluster next(FormedCluster last, Viewpoint viewpoint, NodeId self, Facts facts) {
         Planning.Plan plan = last.planning().plan();
         PartitionMap map = last.partitionMap();
@@ -92,8 +96,8 @@ public final class Steps {
             leaveIfEmpty(next, self, facts);
             List<NodeId> awaited = new ArrayList<>(plan.awaited());
             awaited.retainAll(last.nodes());
-            // The search for keys asks replicas only. The epoch of each partition is that of the commit, or a later
-            // one.
+            // The search for keys asks only replicas, so it would miss rows that this node holds for others. The
+            // epoch of each partition is that of the commit, or a later one.
             boolean mayHideKeys = last.reservedNamespace() != null && facts.emptyEpoch() < map.epochOf(0);
             if (catchesUpAll(last, self) && hasCaughtUpAll(map, self, facts) && !mayHideKeys) {
                 awaited.remove(self);

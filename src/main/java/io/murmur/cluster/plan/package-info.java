@@ -1,8 +1,8 @@
-/// Changes of a running cluster: what an operator may plan, and which epoch follows from it
-/// (`src/docs/design-membership.md`). All of it are pure functions from one epoch to a proposal for the next.
+/// Changes to a running cluster: the changes that an operator may plan, and the epochs that result from them
+/// (`src/docs/design-membership.md`). Everything here is a pure function from one epoch to a proposal for the next.
 ///
-/// Entry classes: [Orders] for what operators and new nodes ask, [Steps] for what nodes do by themselves. What is not
-/// here: who decides a proposal (`consensus.steward`), and the stages of a move (`cluster.ring`).
+/// [Orders] handles the requests of operators and joining nodes. [Steps] computes the steps that nodes take by
+/// themselves. `consensus.steward` decides on the proposals, and `cluster.ring` defines the stages of a move.
 @NullMarked
 package io.murmur.cluster.plan;
 

@@ -18,11 +18,11 @@ final class Balance {
         /// Makes the move, or only determines its cost.
         ///
         /// @param really whether to make the move
-        /// @return the cost, 0 or 1, or [#IMPOSSIBLE]
+        /// @return the cost, which is 0 or 1, or [#IMPOSSIBLE]
         int attempt(int from, int to, boolean really);
     }
 
-    /// Moves units until no load is above its quota, or no chain of moves can lower one that is.
+    /// Moves units until no load is above its quota, or until no chain of moves can reduce such a load.
     static void settle(int[] load, int[] quota, Move move) {
         boolean moved = true;
         while (moved) {
@@ -33,8 +33,8 @@ final class Balance {
         }
     }
 
-    /// Moves one unit away from the node `over`, along the cheapest chain to a node below its quota. Breadth-first
-    /// search that follows free moves before those that cost something.
+    /// Moves one unit away from the node `over`, along the cheapest chain to a node below its quota. Uses a
+    /// breadth-first search that follows free moves first.
     private static boolean lower(int over, int[] load, int[] quota, Move move) {
         int[] via = new int[load.length];
         Arrays.fill(via, -1);

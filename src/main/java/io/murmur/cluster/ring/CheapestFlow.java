@@ -3,16 +3,17 @@ package io.murmur.cluster.ring;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 
-/// The greatest flow through a network that costs least. Mutable, for one use.
+/// Computes a minimum-cost maximum flow through a network, for [Placement]. Mutable, and used only once.
 ///
-/// It finds the cheapest way that is left, then fills all ways of that cost (the primal-dual method). Placements have
-/// few different costs, so a few such rounds are enough.
+/// It finds the cheapest remaining augmenting path, and then saturates all paths of that cost (the primal-dual
+/// method). Placements have few different costs, so a few such rounds are enough.
 final class CheapestFlow {
 
     private static final int NONE = -1;
     private static final int FAR = Integer.MAX_VALUE;
 
-    /// The edges of a vertex are a linked list, the latest first. Edge `e ^ 1` takes back what flows through `e`.
+    /// The first edge of each vertex. The edges of a vertex form a linked list, newest first. Edge `e ^ 1` is the
+    /// reverse (residual) edge of `e`.
     private final int[] firstEdge;
     private final int[] nextEdge;
     private final int[] target;
@@ -20,7 +21,7 @@ final class CheapestFlow {
     private final int[] cost;
     private int edges;
 
-    /// Of the cheapest way to each vertex: its cost, and the number of its edges.
+    /// The cost of the cheapest path to each vertex. `depth` has the number of edges on that path.
     private final int[] distance;
     private final int[] depth;
 
@@ -35,7 +36,7 @@ final class CheapestFlow {
         Arrays.fill(firstEdge, NONE);
     }
 
-    /// Adds an edge, and returns its number. Among ways of one cost, those through later edges are taken first.
+    /// Adds an edge, and returns its number. Among paths of equal cost, those through later edges are used first.
     int add(int from, int to, int capacity, int costOfUnit) {
         link(from, to, capacity, costOfUnit);
         link(to, from, 0, -costOfUnit);
@@ -54,7 +55,7 @@ final class CheapestFlow {
         return room[edge ^ 1] > 0;
     }
 
-    /// Lets as much flow as can, and returns how much that is.
+    /// Sends the maximum flow from `source` to `sink`, and returns its amount.
     int fill(int source, int sink) {
         int flow = 0;
         while (findWays(source, sink)) {
@@ -66,7 +67,8 @@ final class CheapestFlow {
         return flow;
     }
 
-    /// Bellman and Ford's search, since edges that take flow back have negative costs.
+    /// Finds the cheapest paths from `source`, and returns whether one reaches `sink`. Uses Bellman-Ford, because
+    /// reverse edges have negative costs.
     private boolean findWays(int source, int sink) {
         Arrays.fill(distance, FAR);
         distance[source] = 0;

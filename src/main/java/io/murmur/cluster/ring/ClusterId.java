@@ -10,7 +10,7 @@ import java.util.HexFormat;
 /// The text form is 32 lower-case hexadecimal digits.
 public record ClusterId(long high, long low) {
 
-    /// Bytes of the binary form.
+    /// The size of the binary form in bytes.
     public static final int BYTES = 16;
 
     /// The id sent by a node that belongs to no cluster yet. Bootstrap never creates it.

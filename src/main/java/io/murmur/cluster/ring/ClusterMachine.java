@@ -3,10 +3,11 @@ package io.murmur.cluster.ring;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 
-/// A protocol between the nodes of a cluster whose state is lost at a restart, see [io.murmur.machine.Machine].
+/// A state machine like [io.murmur.machine.Machine] that also receives the current [ClusterState] with each input.
+/// Its state is lost in a restart.
 ///
-/// @param <I> its inputs, sealed
-/// @param <A> its answers, sealed
+/// @param <I> the sealed type of its inputs
+/// @param <A> the sealed type of its replies
 public interface ClusterMachine<I, A> {
 
     /// Handles one input.

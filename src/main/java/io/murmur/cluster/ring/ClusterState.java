@@ -12,38 +12,38 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What a node knows of its cluster at one moment: the partition map, and the incarnation, process and reachability of
-/// each node. Immutable.
+/// A node's knowledge of its cluster at one moment: the partition map, and the incarnation, process and reachability
+/// of each node. Immutable.
 ///
-/// A machine receives the current state with each input, and does not keep it for the next. A request in progress
-/// counts answers of one epoch only; replicas at another epoch refuse it.
+/// A [ClusterMachine] receives the current state with each input, and does not keep it for the next. A request in
+/// flight counts only replies of one epoch, and replicas at another epoch reject it.
 ///
 /// Reachability is a hint. No safety argument may depend on it.
 public final class ClusterState {
 
-    /// The start of a process that is not heard from.
+    /// The value of [Member#start] for a node from which no messages arrive.
     public static final long SILENT = 0;
 
     /// The incarnation of a node that has not introduced itself. Also the digest of several incarnations if one of them
     /// is unknown.
     public static final long UNKNOWN = 0;
 
-    /// A node that was never heard from.
+    /// The state of a node from which no heartbeat has ever arrived.
     public static final Member STRANGER = new Member(UNKNOWN, SILENT, false);
 
-    /// What is known of a node.
+    /// The known state of a node.
     ///
-    /// @param incarnation of its data, or [#UNKNOWN]
-    /// @param start identifies the start of its process, [#SILENT] while none is heard from
-    /// @param isReachable whether the node was heard from lately, and its replicas answer and acknowledge requests
+    /// @param incarnation the incarnation of the node's data directory, or [#UNKNOWN]
+    /// @param start identifies the node's current process; [#SILENT] while no messages arrive from it
+    /// @param isReachable whether a message from the node arrived recently, and its replicas serve requests
     public record Member(long incarnation, long start, boolean isReachable) {}
 
-    /// What follows from the partition map alone.
+    /// This node's place in the cluster, precomputed from the partition map.
     ///
     /// @param partitions the partitions of which this node is a replica, ascending
     /// @param shared the other replicas of these partitions, each with the partitions it shares with this node
     /// @param peers the keys of `shared`
-    /// @param lost nodes whose data is gone for good
+    /// @param lost the nodes whose data is permanently gone
     private record Place(
             NodeId self,
             PartitionMap partitionMap,
@@ -78,14 +78,14 @@ public final class ClusterState {
         this.members = members;
     }
 
-    /// The state before `self` has heard from any node.
+    /// Returns the state before `self` has received a heartbeat from any node.
     public static ClusterState of(NodeId self, PartitionMap partitionMap) {
         return of(self, partitionMap, Collections.emptySet(), Collections.emptyMap());
     }
 
-    /// A copy with the map of a later epoch.
+    /// Returns a copy with the map of a later epoch.
     ///
-    /// @param lost nodes whose data is gone for good
+    /// @param lost the nodes whose data is permanently gone
     public ClusterState under(PartitionMap later, Set<NodeId> lost) {
         return of(self(), later, lost, members);
     }
@@ -98,19 +98,19 @@ public final class ClusterState {
         return new ClusterState(Place.of(self, partitionMap, lost), contacts, members);
     }
 
-    /// A copy with new knowledge of the nodes.
+    /// Returns a copy with new states of the nodes.
     public ClusterState with(Map<NodeId, Member> known) {
         return new ClusterState(place, contacts, new TreeMap<>(known));
     }
 
-    /// A copy with another order in which clients are sent to replicas.
+    /// Returns a copy with another order in which clients are sent to replicas.
     ///
     /// @param order the replicas of each partition
     public ClusterState inOrder(List<List<NodeId>> order) {
         return new ClusterState(place, order, members);
     }
 
-    /// The node whose knowledge this is.
+    /// Returns the id of this node.
     public NodeId self() {
         return place.self();
     }
@@ -119,17 +119,17 @@ public final class ClusterState {
         return place.partitionMap();
     }
 
-    /// The partitions of which this node is a replica, ascending.
+    /// Returns the partitions of which this node is a replica, ascending.
     public List<Integer> partitions() {
         return place.partitions();
     }
 
-    /// The nodes that share partitions with this one, ascending.
+    /// Returns the nodes that share partitions with this node, ascending.
     public List<NodeId> peers() {
         return place.peers();
     }
 
-    /// The partitions of which both this node and `peer` are replicas, ascending.
+    /// Returns the partitions of which both this node and `peer` are replicas, ascending.
     public List<Integer> sharedWith(NodeId peer) {
         return Collections.unmodifiableList(place.shared().getOrDefault(peer, List.of()));
     }
@@ -138,59 +138,59 @@ public final class ClusterState {
         return partitionMap().partitions().of(key);
     }
 
-    /// The replicas of a partition, preferred first, and the epoch of their list.
+    /// Returns the replicas of a partition, preferred first, and the epoch of their list.
     public PartitionMap.ReplicaSet replicasOf(int partition) {
         return partitionMap().replicaSets().get(partition);
     }
 
-    /// The epoch of a partition. 0, which no partition has, if the partition does not exist: input from other nodes may
-    /// contain any number.
+    /// Returns the epoch of a partition. Returns 0, which is never a valid epoch, if the partition does not exist.
+    /// Messages from other nodes may contain any number.
     public long epochOf(int partition) {
         boolean isThere =
                 partition >= 0 && partition < partitionMap().partitions().count();
         return isThere ? partitionMap().epochOf(partition) : 0;
     }
 
-    /// Whether this node is a replica of the partition. If not, it may only serve as a fallback for one.
+    /// Returns whether this node is a replica of the partition. If not, it can only serve as a fallback node.
     public boolean isReplica(int partition) {
         return partitionMap().isReplica(self(), partition);
     }
 
-    /// Whether this node is about to become a replica of the partition.
+    /// Returns whether this node is about to become a replica of the partition.
     public boolean isJoining(int partition) {
         return epochOf(partition) != 0 && self().equals(replicasOf(partition).joining());
     }
 
-    /// Whether this node may take the place of a replica of the partition. One that takes part in a move may not, nor
-    /// one that is about to leave the cluster.
+    /// Returns whether this node may act as a fallback node for the partition. It may not if it is a replica, takes
+    /// part in the partition's move, or is about to leave the cluster.
     public boolean mayStandIn(int partition) {
         return epochOf(partition) != 0
                 && !replicasOf(partition).names(self())
                 && !partitions().isEmpty();
     }
 
-    /// Whether the data of a node is gone for good, and it never returns.
+    /// Returns whether a node was declared lost, so that it never returns.
     public boolean isLost(NodeId node) {
         return place.lost().contains(node);
     }
 
-    /// The members of the cluster, as far as this node has been told of them.
+    /// Returns the members of the cluster that this node knows.
     public Set<NodeId> members() {
         return Collections.unmodifiableSet(members.keySet());
     }
 
-    /// [#contactsOf] for each partition.
+    /// Returns [#contactsOf] for each partition.
     public List<List<NodeId>> contacts() {
         return contacts;
     }
 
-    /// The replicas of a partition in the order in which clients are sent to them. All nodes that see the same replicas
-    /// as reachable agree on the first one.
+    /// Returns the replicas of a partition in the order in which clients are sent to them. All nodes that see the
+    /// same replicas as reachable agree on the first one.
     public List<NodeId> contactsOf(int partition) {
         return contacts.get(partition);
     }
 
-    /// The first reachable node of [#contactsOf], or the very first if none is reachable.
+    /// Returns the first reachable node of [#contactsOf], or the first node if none is reachable.
     public NodeId firstContactOf(int partition) {
         for (NodeId contact : contactsOf(partition)) {
             if (isReachable(contact)) {
@@ -200,8 +200,8 @@ public final class ClusterState {
         return contactsOf(partition).getFirst();
     }
 
-    /// The fallback nodes of a partition in order of preference; none of them is a replica. The list begins behind the
-    /// first replica, so that different partitions have different fallbacks.
+    /// Returns the fallback nodes of a partition in order of preference. None of them is a replica. The list begins
+    /// after the first replica, so that different partitions have different fallback nodes.
     public List<NodeId> fallbacksOf(int partition) {
         List<NodeId> replicas = replicasOf(partition).nodes();
         List<NodeId> fallbacks = new ArrayList<>(place.nodes());
@@ -214,24 +214,26 @@ public final class ClusterState {
         return members.getOrDefault(node, STRANGER);
     }
 
-    /// Whether a node is reachable. This node itself may count as unreachable, too, for instance after it lost data.
+    /// Returns whether a node is reachable. This node itself may also count as unreachable, for example after it
+    /// lost data.
     public boolean isReachable(NodeId node) {
         return memberOf(node).isReachable();
     }
 
-    /// Identifies the process that would answer a request sent to the node; [#SILENT] while none is heard from. A node
-    /// that is heard from but counts as unreachable still answers the requests it has received.
+    /// Returns an id of the process that would reply to a request to the node, or [#SILENT] while no messages
+    /// arrive from it. A node that sends messages but counts as unreachable still replies to the requests that it
+    /// has received.
     public long startOf(NodeId node) {
         return memberOf(node).start();
     }
 
-    /// The known incarnation of a node, or [#UNKNOWN].
+    /// Returns the known incarnation of a node, or [#UNKNOWN].
     public long incarnationOf(NodeId node) {
         return memberOf(node).incarnation();
     }
 
-    /// A digest of the known incarnations of a partition's replicas. Nodes with the same knowledge get the same number.
-    /// [#UNKNOWN] if any incarnation is unknown.
+    /// Returns a digest of the incarnations of a partition's replicas, or [#UNKNOWN] if any of them is unknown.
+    /// Nodes with the same knowledge get the same digest.
     public long incarnationsOf(int partition) {
         List<NodeId> replicas = replicasOf(partition).nodes();
         BytesWriter out = new BytesWriter(2 * Long.BYTES * replicas.size());
@@ -246,7 +248,7 @@ public final class ClusterState {
         return digest == UNKNOWN ? 1 : digest;
     }
 
-    /// How many of these nodes are reachable.
+    /// Returns how many of these nodes are reachable.
     public int reachableOf(List<NodeId> nodes) {
         int count = 0;
         for (NodeId node : nodes) {
@@ -255,10 +257,10 @@ public final class ClusterState {
         return count;
     }
 
-    /// The nodes to ask in a sloppy quorum (DeCandia et al., Dynamo, 2007, 4.6).
+    /// Returns the nodes to ask in a sloppy quorum (DeCandia et al., Dynamo, 2007, 4.6).
     ///
-    /// If `needed` replicas are reachable, these are the replicas. Otherwise, fallback nodes take the place of
-    /// unreachable replicas. If there are too few of them as well, these are the replicas again.
+    /// If at least `needed` replicas are reachable, the result is the replicas. Otherwise, fallback nodes take the
+    /// place of the unreachable replicas. If that still gives too few nodes, the result is the replicas again.
     public List<NodeId> sloppyReplicasOf(int partition, int needed) {
         List<NodeId> replicas = replicasOf(partition).nodes();
         if (reachableOf(replicas) >= needed) {
@@ -274,7 +276,7 @@ public final class ClusterState {
         return chosen.size() >= needed ? chosen : replicas;
     }
 
-    /// These nodes in another order: this node if it is reachable, then other reachable nodes, then the rest.
+    /// Returns `nodes` reordered: this node if it is reachable, then the other reachable nodes, then the rest.
     public List<NodeId> reachableFirst(List<NodeId> nodes) {
         List<NodeId> ordered = new ArrayList<>(nodes.size());
         if (nodes.contains(self()) && isReachable(self())) {

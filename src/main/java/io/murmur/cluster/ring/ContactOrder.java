@@ -6,16 +6,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Determines the order in which clients are sent to the replicas of each partition. It depends on the partition map
-/// alone, so all nodes have the same order.
+/// Determines the order in which clients are sent to the replicas of each partition. The order depends only on the
+/// partition map, so it is the same on all nodes.
 ///
-/// Clients learn the first replicas as ranges of slots, and some do work for each range, so there should be few ranges.
-/// Consecutive partitions therefore have the same first replica as long as they share one; taking the longest such
-/// range each time gives the fewest ranges. No node is first for more than its share of partitions, as far as the map
-/// allows, which costs a few more ranges.
+/// Clients learn the first replicas as ranges of slots. Some clients do work for each range, so there should be few
+/// ranges. Consecutive partitions therefore have the same first replica as long as they share one. Always taking the
+/// longest such range gives the fewest ranges. As far as the map allows, no node is first for more than its share of
+/// partitions, which costs a few more ranges.
 ///
-/// If a node is unreachable, its partitions go to their second replicas, which are chosen by the same rules. All other
-/// partitions stay where they are.
+/// If a node is unreachable, its partitions go to their second replicas, which are chosen by the same rules. All
+/// other partitions stay where they are.
 public final class ContactOrder {
 
     private static final int NONE = -1;
@@ -42,8 +42,8 @@ public final class ContactOrder {
         }
     }
 
-    /// The ordered replicas of each partition. After the first epoch it is the order of the map itself, so that a move
-    /// changes nothing for other partitions.
+    /// Returns the ordered replicas of each partition. After the first epoch, this is the order in the map itself,
+    /// so that a move changes nothing for other partitions.
     public static List<List<NodeId>> of(PartitionMap partitionMap) {
         if (partitionMap.epoch() > 1) {
             return partitionMap.replicaSets().stream()
@@ -70,7 +70,8 @@ public final class ContactOrder {
         return List.copyOf(contacts);
     }
 
-    /// Distributes the partitions whose first replica is `lost` among their other replicas.
+    /// Distributes the partitions whose first replica is the node `lost` among their other replicas, and writes the
+    /// result to `chosen`. With `NONE`, it chooses the first replicas of all partitions.
     private void deal(int lost, int[] chosen) {
         int[] partitions = IntStream.range(0, first.length)
                 .filter(partition -> first[partition] == lost)
@@ -96,7 +97,7 @@ public final class ContactOrder {
         }
     }
 
-    /// The node to which clients of the preceding partition are sent while `lost` is unreachable.
+    /// Returns the node to which clients of the preceding partition are sent while `lost` is unreachable.
     private int firstBefore(int partition, int lost) {
         if (partition == 0) {
             return NONE;
@@ -104,8 +105,8 @@ public final class ContactOrder {
         return first[partition - 1] == lost ? second[partition - 1] : first[partition - 1];
     }
 
-    /// For each of these partitions and each node: the number of consecutive ones, from this one on, of which the node
-    /// is a replica.
+    /// Returns the run length for each of these partitions and each node. That is the number of consecutive
+    /// partitions, starting with this one, of which the node is a replica.
     private int[][] stretches(int[] partitions) {
         int[][] stretches = new int[partitions.length][nodes.size()];
         for (int i = partitions.length - 1; i >= 0; i--) {

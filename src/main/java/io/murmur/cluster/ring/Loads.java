@@ -1,6 +1,6 @@
 package io.murmur.cluster.ring;
 
-/// Current and intended number of replicas of each node. A live view of the planner's arrays.
+/// The current and the intended number of replicas of each node. It is a live view of the arrays of [Planner].
 final class Loads {
 
     private final int[] load;
@@ -11,7 +11,7 @@ final class Loads {
         this.quota = quota;
     }
 
-    /// How many replicas the node lacks; negative if it has too many.
+    /// Returns how many replicas the node lacks, or a negative number if it has too many.
     int missing(int node) {
         return quota[node] - load[node];
     }

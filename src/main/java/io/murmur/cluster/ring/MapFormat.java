@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// A [PartitionMap] as bytes (`src/docs/formats.md`, "Partition map").
+/// Encodes and decodes a [PartitionMap] (`src/docs/formats.md`, "Partition map").
 final class MapFormat {
 
-    /// All lists are equally long, and nothing moves. Every version reads it.
+    /// The format of a map without moves, whose replica lists all have the same length. Every version can read it.
     private static final int SETTLED = 1;
 
     private static final int MOVING = 2;

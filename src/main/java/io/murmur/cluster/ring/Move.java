@@ -4,24 +4,25 @@ import io.murmur.machine.Invariant;
 import io.murmur.machine.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/// One replica of a partition on its way from one node to another (`src/docs/design-membership.md`).
+/// The move of one replica of a partition from one node to another (`src/docs/design-membership.md`).
 ///
-/// @param since the epoch in which the move began, which names it
-/// @param joining who gets a replica; null if the partition gets fewer replicas, and in [Stage#LEAVING]
-/// @param leaving who gives up its replica; null if the partition gets more replicas
+/// @param since the epoch in which the move began, which also identifies the move
+/// @param joining the node that gets a replica; null if the partition gets fewer replicas, and in [Stage#LEAVING]
+/// @param leaving the node that drops its replica; null if the partition gets more replicas
 public record Move(
         Stage stage,
         long since,
         @Nullable NodeId joining,
         @Nullable NodeId leaving) {
 
-    /// The stages in their order. Neighbouring stages share a list of replicas, so their quorums meet.
+    /// The stages of a move, in order. Consecutive stages share a list of replicas, so their quorums intersect.
     public enum Stage {
         /// The joining node copies the data, and counts in no quorum.
         COPYING,
-        /// A quorum is one of the old list and of the new one. The joining node fetches what it still lacks.
+        /// An operation needs a quorum of both the old and the new list. The joining node fetches the data that
+        /// it still lacks.
         JOINT,
-        /// The new list holds. The leaving node drops its rows as soon as the replicas have them.
+        /// Only the new list counts. The leaving node drops its rows as soon as the replicas have them.
         LEAVING
     }
 

@@ -9,18 +9,20 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The steps by which a partition map becomes another one, a replica of each partition at a time. Pure functions.
+/// Computes the steps that turn a partition map into a target map. Each partition moves one replica at a time. All
+/// methods are pure functions.
 ///
-/// Each step is that of one node, which knows that it has done its part: see [Done].
+/// Each step is proposed by the node that has completed the work for it (see [Done]).
 public final class Moves {
 
-    /// So many partitions come to one node at a time.
+    /// The maximum number of partitions that move to one node at the same time.
     public static final int AT_ONCE = 16;
 
-    /// What a node has done. Each map has partitions, and the epoch of the partition in which that was done.
+    /// The work that a node has completed. Each map goes from a partition to the partition's epoch in which the
+    /// work was done.
     ///
-    /// @param caughtUp as [PartitionMap.ReplicaSet#catchingUp]
-    /// @param emptied as the leaving node
+    /// @param caughtUp the partitions in which the node has caught up, see [PartitionMap.ReplicaSet#catchingUp]
+    /// @param emptied the partitions whose rows the node has dropped as the leaving node
     public record Done(Map<Integer, Long> caughtUp, Map<Integer, Long> emptied) {}
 
     private final PartitionMap map;
@@ -28,8 +30,10 @@ public final class Moves {
     private final Set<NodeId> lost;
     private final long epoch;
 
-    /// @param target where the replicas should be in the end
-    /// @param lost nodes whose data is gone for good
+    /// Prepares the steps from `map` to `target`.
+    ///
+    /// @param target the partition map at the end of the plan
+    /// @param lost the nodes whose data is permanently gone
     public Moves(PartitionMap map, PartitionMap target, Set<NodeId> lost) {
         this.map = map;
         this.target = target;
@@ -37,9 +41,9 @@ public final class Moves {
         this.epoch = map.epoch() + 1;
     }
 
-    /// The lists of the next epoch, after all steps that `self` can take.
+    /// Returns the replica lists of the next epoch, after all steps that `self` can take.
     ///
-    /// @param mayBegin whether further moves begin
+    /// @param mayBegin whether new moves may begin
     public List<PartitionMap.ReplicaSet> stepsOf(NodeId self, Done done, boolean mayBegin) {
         List<PartitionMap.ReplicaSet> sets = new ArrayList<>(map.replicaSets());
         int room = mayBegin ? AT_ONCE : 0;
@@ -71,7 +75,7 @@ public final class Moves {
         if (move.stage() == Move.Stage.LEAVING) {
             boolean isEmpty =
                     self.equals(move.leaving()) && current.equals(done.emptied().get(partition));
-            // With a lost replica the others may be too few to take the rows, and the next move must not wait.
+            // If a replica is lost, too few may remain to take the rows, and the next move must not wait for that.
             boolean cannotWait = isLost(move.leaving()) || !Collections.disjoint(set.nodes(), lost);
             return isEmpty || cannotWait ? new PartitionMap.ReplicaSet(epoch, set.nodes()) : set;
         } else if (isLost(set.catchingUp())) {
@@ -89,7 +93,8 @@ public final class Moves {
         return node != null && lost.contains(node);
     }
 
-    /// The leaving node goes to the end of the list, so that clients and leaders turn to the others.
+    /// Returns the joint stage of a move. The leaving node goes to the end of the list, so that clients and
+    /// leadership shift to the other replicas.
     private PartitionMap.ReplicaSet joint(PartitionMap.ReplicaSet set, Move move) {
         List<NodeId> nodes = new ArrayList<>(set.nodes());
         NodeId leaving = move.leaving();
@@ -109,8 +114,8 @@ public final class Moves {
                 epoch, nodes, hasRows ? new Move(Move.Stage.LEAVING, move.since(), null, move.leaving()) : null);
     }
 
-    /// The first stage of the next move. Lost nodes are replaced first. If only the order differs nothing moves, and
-    /// the epoch of the partition stays.
+    /// Returns the first stage of the next move. Lost nodes are replaced first. If only the order of the replicas
+    /// differs, nothing moves, and the partition keeps its epoch.
     private PartitionMap.ReplicaSet begun(PartitionMap.ReplicaSet set, List<NodeId> wanted) {
         if (wanted.equals(set.nodes())) {
             return set;
@@ -126,20 +131,21 @@ public final class Moves {
         if (joining == null && leaving == null) {
             return new PartitionMap.ReplicaSet(set.epoch(), wanted);
         }
-        // If nobody joins, the first node that stays takes the steps. It must not be a lost one.
+        // If no node joins, the first remaining node proposes the steps, so it must not be a lost node.
         List<NodeId> nodes = new ArrayList<>(set.nodes());
         nodes.sort(Comparator.comparing(node -> joining == null && lost.contains(node)));
         return new PartitionMap.ReplicaSet(epoch, nodes, new Move(Move.Stage.COPYING, epoch, joining, leaving));
     }
 
-    /// The lists of the next epoch without the moves that can be taken back: those whose old list still holds.
+    /// Returns the replica lists of the next epoch without the moves that can be cancelled. Those are the moves
+    /// whose old list still counts.
     public static List<PartitionMap.ReplicaSet> aborted(PartitionMap map) {
         return map.replicaSets().stream()
                 .map(set -> set.catchingUp() == null ? set : new PartitionMap.ReplicaSet(map.epoch() + 1, set.nodes()))
                 .toList();
     }
 
-    /// How many replicas are still to be copied or dropped, those on their way included.
+    /// Returns how many replicas remain to be copied or dropped, including moves in progress.
     public static int left(PartitionMap map, PartitionMap target) {
         int left = 0;
         for (int partition = 0; partition < map.partitions().count(); partition++) {

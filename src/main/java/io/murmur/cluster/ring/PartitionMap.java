@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// The partition map: an ordered list of N replicas for each partition. Immutable; its constructor checks its
+/// The partition map: an ordered list of N replicas for each partition. Immutable. The constructor checks the
 /// invariants.
 ///
-/// @param epoch rises with every change of the table, 1 for the first
+/// @param epoch increases with every change of the map; 1 for the first map
 /// @param partitions how slots are divided into partitions
 /// @param replicaSets the replicas of each partition, preferred first
 public record PartitionMap(long epoch, Partitions partitions, List<ReplicaSet> replicaSets) {
 
     /// The replicas of one partition.
     ///
-    /// @param epoch the table's epoch at which its replicas, the stage of its move or its quorums last changed
+    /// @param epoch the last epoch in which the partition's replicas, the stage of its move or its quorums changed
     /// @param nodes the replicas that have all data, preferred first. A joining node is not among them
-    /// @param move null if no replica is on its way
+    /// @param move the move in progress; null if there is none
     public record ReplicaSet(
             long epoch, List<NodeId> nodes, @Nullable Move move) {
 
@@ -50,13 +50,13 @@ public record PartitionMap(long epoch, Partitions partitions, List<ReplicaSet> r
             return move == null ? null : move.leaving();
         }
 
-        /// Whether a node is a replica, or takes part in the move.
+        /// Returns whether a node is a replica, or takes part in the move.
         public boolean names(NodeId node) {
             return nodes.contains(node) || node.equals(joining()) || node.equals(leaving());
         }
 
-        /// The node that has to catch up before the move goes to its next stage: the joining one, or else the first
-        /// one that stays. Null if nobody has to.
+        /// Returns the node that has to catch up before the move enters its next stage. That is the joining
+        /// node or, if there is none, the first replica that stays. Returns null if no node has to catch up.
         public @Nullable NodeId catchingUp() {
             if (move == null || move.stage() == Move.Stage.LEAVING) {
                 return null;
@@ -66,7 +66,7 @@ public record PartitionMap(long epoch, Partitions partitions, List<ReplicaSet> r
                     : nodes.get(nodes.getFirst().equals(leaving()) ? 1 : 0);
         }
 
-        /// The replicas after the move.
+        /// Returns the replicas after the move.
         public List<NodeId> after() {
             List<NodeId> after = new ArrayList<>(nodes);
             after.remove(leaving());
@@ -94,15 +94,15 @@ public record PartitionMap(long epoch, Partitions partitions, List<ReplicaSet> r
         return replicaSets.get(partition).epoch();
     }
 
-    /// Whether `node` is a replica of `partition`. False if the partition does not exist: input from other nodes may
-    /// contain any number.
+    /// Returns whether `node` is a replica of `partition`. Returns false if the partition does not exist, because
+    /// messages from other nodes may contain any number.
     public boolean isReplica(NodeId node, int partition) {
         return partition >= 0
                 && partition < partitions.count()
                 && replicasOf(partition).contains(node);
     }
 
-    /// The partitions of which `node` is a replica, ascending.
+    /// Returns the partitions of which `node` is a replica, ascending.
     public List<Integer> partitionsOf(NodeId node) {
         List<Integer> owned = new ArrayList<>();
         for (int partition = 0; partition < replicaSets.size(); partition++) {
@@ -113,7 +113,7 @@ public record PartitionMap(long epoch, Partitions partitions, List<ReplicaSet> r
         return owned;
     }
 
-    /// The partitions of which `node` is no replica, ascending.
+    /// Returns the partitions of which `node` is not a replica, ascending.
     public List<Integer> foreignTo(NodeId node) {
         List<Integer> foreign = new ArrayList<>();
         for (int partition = 0; partition < replicaSets.size(); partition++) {
@@ -124,14 +124,14 @@ public record PartitionMap(long epoch, Partitions partitions, List<ReplicaSet> r
         return foreign;
     }
 
-    /// All nodes that are a replica of some partition, ascending.
+    /// Returns all nodes that are a replica of some partition, ascending.
     public List<NodeId> nodes() {
         TreeSet<NodeId> nodes = new TreeSet<>();
         replicaSets.forEach(entry -> nodes.addAll(entry.nodes()));
         return List.copyOf(nodes);
     }
 
-    /// N, the number of replicas of each partition; while that changes, the greatest one.
+    /// Returns N, the number of replicas of each partition. While N changes, returns the largest number.
     public int replicationFactor() {
         int most = 0;
         for (ReplicaSet entry : replicaSets) {
@@ -140,12 +140,12 @@ public record PartitionMap(long epoch, Partitions partitions, List<ReplicaSet> r
         return most;
     }
 
-    /// Whether a node is a replica of some partition, or takes part in a move.
+    /// Returns whether a node is a replica of some partition, or takes part in a move.
     public boolean names(NodeId node) {
         return replicaSets.stream().anyMatch(entry -> entry.names(node));
     }
 
-    /// The binary form (`src/docs/formats.md`, "Partition map").
+    /// Returns the binary form (`src/docs/formats.md`, "Partition map").
     public byte[] encode() {
         return MapFormat.encode(this);
     }
@@ -157,8 +157,8 @@ public record PartitionMap(long epoch, Partitions partitions, List<ReplicaSet> r
         return MapFormat.decode(encoded);
     }
 
-    /// How many partitions have a replica on a node that is none of these members: one that was declared lost, and
-    /// whose place no other node has filled yet.
+    /// Returns how many partitions have a replica on a node that is not in `members`. Such a node was declared
+    /// lost, and its replica has not been replaced yet.
     public int partitionsWithLostReplica(Collection<NodeId> members) {
         return (int) replicaSets().stream()
                 .filter(set -> !members.containsAll(set.nodes()))

@@ -23,7 +23,7 @@ public record Partitions(int count) {
         return slot / slotsPer();
     }
 
-    /// The first slot of a partition. Its last slot precedes the first one of the next partition.
+    /// Returns the first slot of a partition. The partition ends before the first slot of the next one.
     public int firstSlotOf(int partition) {
         return partition * slotsPer();
     }

@@ -11,22 +11,22 @@ import java.util.TreeSet;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.IntStream;
 
-/// Plans the partition map that follows another one, when nodes, their weights or zones, or the number of replicas
-/// change. A pure function. Its goals, the most important one first:
+/// Computes the next partition map when the nodes, their weights or zones, or the number of replicas change. It is a
+/// pure function with these goals, in order of priority:
 ///
-/// 1. No zone has more replicas of a partition than it must: one, where there are enough zones.
+/// 1. No zone has more replicas of a partition than necessary. With enough zones, that is one replica.
 /// 2. Each node has its share of all replicas, rounded up or down. Shares follow the weights, as far as zones allow.
 /// 3. As few replicas as possible are copied.
-/// 4. A node gets consecutive partitions, so that clients are told few ranges of slots.
+/// 4. A node gets consecutive partitions, so that clients see few ranges of slots.
 ///
-/// The first three are the cheapest flow from partitions through zones to nodes. Another flow makes each node first in
-/// its share of the lists, which copies nothing.
+/// The first three goals are solved as a minimum-cost flow from partitions through zones to nodes. A second flow
+/// makes each node the first replica of its share of partitions, which copies no data.
 public final class Placement {
 
-    /// A node that may have replicas.
+    /// A node that may hold replicas.
     ///
-    /// @param zone what may fail as a whole; empty if nothing is known of it, and then the node is one by itself
-    /// @param weight how much it should hold beside the others, from 1 on
+    /// @param zone the node's failure domain; if empty, the node forms a zone of its own
+    /// @param weight the node's share of the data, relative to the other nodes; at least 1
     public record Member(NodeId node, String zone, int weight) {
 
         public Member {
@@ -36,7 +36,7 @@ public final class Placement {
         }
     }
 
-    /// Shares are exact but for this.
+    /// The tolerance for rounding errors in shares.
     private static final double ERROR = 1e-6;
 
     private static final int HALVINGS = 100;
@@ -47,7 +47,7 @@ public final class Placement {
     private final int partitions;
     private final List<Member> members;
     private final int replicas;
-    /// The places in `members` of the nodes of each zone.
+    /// For each zone, the indexes of its nodes in `members`.
     private final List<List<Integer>> zones = new ArrayList<>();
 
     private final int perZoneMax;
@@ -77,9 +77,9 @@ public final class Placement {
                 .orElseThrow();
     }
 
-    /// The map of the next epoch.
+    /// Returns the map of the next epoch.
     ///
-    /// @param members in any order
+    /// @param members the nodes that may hold replicas, in any order
     /// @param replicas N, at most the number of members
     public static PartitionMap after(PartitionMap old, List<Member> members, int replicas) {
         Planner.requireEnough(members.size(), replicas);
@@ -90,7 +90,8 @@ public final class Placement {
         return placement.ordered(placement.chosen());
     }
 
-    /// How many replicas each node should have. What a node or a zone has no room for goes to the others.
+    /// Returns how many replicas each node should have. Replicas that exceed the limit of a node or a zone go to
+    /// the others.
     private double[] shares() {
         double level = levelOf(
                 (double) partitions * replicas,
@@ -103,7 +104,9 @@ public final class Placement {
         return shares;
     }
 
-    /// @param level replicas for each unit of weight
+    /// Returns how many replicas the member at the index `place` holds at a fill level.
+    ///
+    /// @param level the number of replicas for each unit of weight
     private double heldBy(int place, double level) {
         return Math.min(partitions, level * members.get(place).weight());
     }
@@ -116,7 +119,7 @@ public final class Placement {
         return Math.min(held, (double) partitions * perZoneMax);
     }
 
-    /// The lowest level at which `held` reaches `wanted`.
+    /// Returns the lowest fill level at which `held` reaches `wanted`, found by bisection.
     private double levelOf(double wanted, DoubleUnaryOperator held) {
         double low = 0;
         double high = partitions;
@@ -131,7 +134,7 @@ public final class Placement {
         return high;
     }
 
-    /// The places of the replicas of each partition.
+    /// Returns the replicas of each partition, as indexes into `members`.
     private List<List<Integer>> chosen() {
         int count = members.size();
         // A zone needs a vertex of its own only if it has more nodes than it may have replicas.
@@ -167,13 +170,13 @@ public final class Placement {
         return SINK + 1 + place;
     }
 
-    /// A network in which each node takes its share rounded down, before any takes one more.
+    /// Returns a network in which every node takes its share rounded down before any node takes one more.
     private CheapestFlow network(double[] shares, int moreVertices, int moreEdges) {
         CheapestFlow flow = new CheapestFlow(vertexOf(shares.length) + moreVertices, 2 * shares.length + moreEdges);
         for (int place = 0; place < shares.length; place++) {
             int least = (int) (shares[place] + ERROR);
             flow.add(vertexOf(place), SINK, least, 0);
-            // Dearer than any chain of copies, which passes each node once.
+            // This costs more than any chain of copies, because a chain passes each node at most once.
             flow.add(vertexOf(place), SINK, shares[place] - least > ERROR ? 1 : 0, shares.length + 1);
         }
         return flow;
@@ -213,7 +216,8 @@ public final class Placement {
         return new PartitionMap(old.epoch() + 1, old.partitions(), sets);
     }
 
-    /// A list that need not change keeps its order and its epoch.
+    /// Returns the replica set for `nodes`. A list with the same nodes and the same first replica keeps its order
+    /// and its epoch.
     private PartitionMap.ReplicaSet setOf(int partition, List<NodeId> nodes) {
         PartitionMap.ReplicaSet before = old.replicaSets().get(partition);
         boolean isSame = before.nodes().size() == nodes.size()

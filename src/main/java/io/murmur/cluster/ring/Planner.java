@@ -7,18 +7,18 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
 
-/// Plans the first partition map of a cluster; [Placement] plans all later ones. A pure function. Each node that
-/// forms a cluster computes it for itself, so its results never change.
+/// Computes the first partition map of a cluster. [Placement] computes all later ones. It is a pure function. Each
+/// founding node computes the map for itself, so the results must never change between versions.
 ///
-/// 1. Every node gets a quota of replicas; quotas differ by at most one.
-/// 2. Each replica goes to the node furthest below its quota.
+/// 1. Every node gets a quota of replicas. Quotas differ by at most one.
+/// 2. Each replica goes to the node that is furthest below its quota.
 /// 3. While a node is above its quota, replicas move along a chain of nodes.
 /// 4. Replicas are swapped within lists until each node is first equally often, give or take one.
 public final class Planner {
 
     private Planner() {}
 
-    /// The map of epoch 1.
+    /// Returns the map of epoch 1.
     ///
     /// @param members the nodes that may be replicas, in any order
     /// @param replicas N, at most the number of members
@@ -40,7 +40,7 @@ public final class Planner {
         }
     }
 
-    /// Equal shares. The remainder goes to the nodes that hold most already, so that they need not give it away.
+    /// Returns equal quotas. The remainder goes to the nodes that already hold the most, so that less has to move.
     private static int[] quotas(int[] held, int places) {
         int[] quota = new int[held.length];
         Arrays.fill(quota, places / held.length);
@@ -121,7 +121,7 @@ public final class Planner {
                 lists.stream().map(list -> new PartitionMap.ReplicaSet(1, list)).toList());
     }
 
-    /// Replicas stand in the order of the hash of (partition, node).
+    /// Returns the replicas of a partition, sorted by a hash of the partition and the node.
     private static List<NodeId> listOf(List<NodeId> nodes, int partition, boolean[] row) {
         List<NodeId> list = new ArrayList<>();
         for (int node = 0; node < row.length; node++) {

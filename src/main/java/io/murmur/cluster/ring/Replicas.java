@@ -7,13 +7,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The replicas of a consensus group in one epoch of the partition map. They come from the map, not from the log
-/// itself.
+/// The replicas of a consensus group in one epoch of the partition map. They come from the map, and not from the
+/// group's own log.
 ///
-/// @param voters those that may lead; the first one does whenever it can
-/// @param joining follows, and counts in the joint stage only; null if nobody joins
-/// @param leaving is not in the new list; null if nobody leaves
-/// @param isJoint whether a majority has to be one of the old and of the new list
+/// @param voters the replicas that may become leader; the first one is the preferred leader
+/// @param joining a learner that counts only in the joint stage of its move; null if no node joins
+/// @param leaving the voter that is not in the new list; null if no node leaves
+/// @param isJoint whether a decision needs a majority of both the old and the new list
 public record Replicas(
         long epoch,
         List<NodeId> voters,
@@ -25,32 +25,32 @@ public record Replicas(
         voters = List.copyOf(voters);
     }
 
-    /// Those of the first epoch.
+    /// Returns the replicas of the first epoch.
     public static Replicas first(List<NodeId> voters) {
         return new Replicas(1, voters, null, null, false);
     }
 
-    /// Those of a partition of the map. A node that is in the last stage of leaving has no part any more.
+    /// Returns the replicas of a partition. A node in the last stage of leaving is omitted.
     ///
-    /// @param order its whole replicas in the order in which they should lead
+    /// @param order the partition's complete replicas, in order of preference for leadership
     public static Replicas of(PartitionMap.ReplicaSet set, List<NodeId> order) {
         boolean isJoint = set.isIn(Move.Stage.JOINT);
         return new Replicas(set.epoch(), order, set.joining(), isJoint ? set.leaving() : null, isJoint);
     }
 
-    /// Whether a node has a replica, whole or not.
+    /// Returns whether a node has a replica, including one that is still joining.
     public boolean has(NodeId node) {
         return voters.contains(node) || node.equals(joining);
     }
 
-    /// All nodes that have one.
+    /// Returns all nodes that have a replica.
     public List<NodeId> all() {
         return joining == null
                 ? voters
                 : Stream.concat(voters.stream(), Stream.of(joining)).toList();
     }
 
-    /// Whether some nodes are a majority.
+    /// Returns whether the nodes that satisfy `counts` are a majority.
     public boolean isMajority(Predicate<NodeId> counts) {
         int old = 0;
         for (NodeId node : voters) {

@@ -1,6 +1,7 @@
 package io.murmur.machine.dialogue;
 
-/// The numbers of one dialogue's questions; a reply bears that of its question. See [DialogueTable]. Mutable.
+/// Generates the correlation numbers for the requests of one dialogue (see [DialogueTable]). A reply carries the
+/// number of its request. Mutable.
 public final class Correlations {
 
     private final long first;
@@ -10,14 +11,14 @@ public final class Correlations {
         this.first = first;
     }
 
-    /// A number that was not used yet.
+    /// Returns an unused correlation number.
     public long next() {
         return next(1);
     }
 
-    /// The first of `count` numbers that were not used yet, and follow each other.
+    /// Reserves `count` consecutive unused numbers, and returns the first.
     ///
-    /// @param count a power of two: the number is divisible by it
+    /// @param count a power of two; the result is divisible by it
     public long next(int count) {
         long next = (given + count) & -count;
         given = next + count - 1;

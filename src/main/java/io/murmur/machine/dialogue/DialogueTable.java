@@ -2,19 +2,21 @@ package io.murmur.machine.dialogue;
 
 import io.murmur.machine.Invariant;
 
-/// Gives every dialogue of one asker correlation numbers of its own, so that a reply finds its question, and one to an
-/// earlier start of the process finds none.
+/// Gives each *dialogue* its own range of correlation numbers. A dialogue is a series of related requests, such as
+/// those of one client operation. The number routes a reply to its request, and a reply to an earlier process of this
+/// node matches no request.
 ///
-/// | bits of a correlation | |
+/// | bits of a correlation | content |
 /// |--:|---|
-/// | 12 | who asks: seven random ones for each start of the process, and five for the part of the node |
-/// | 24 | the dialogue; used again after so many others that no question of it is open |
-/// | 28 | the question |
+/// | 12 | the requester: 7 random bits for each start of the process, and 5 for the component of the node |
+/// | 24 | the dialogue; a number is reused only long after its requests have ended |
+/// | 28 | the request |
 ///
-/// Other nodes send a correlation back as it is, so its form may change with any version. Mutable.
+/// Other nodes return a correlation unchanged, so its layout may change in any version. Mutable.
 public final class DialogueTable {
 
-    /// The highest bits of each correlation say who asks, also where the other ones are used in another way.
+    /// The number of high bits that identify the requester. Correlations that use the remaining bits differently
+    /// also have them.
     public static final int ASKER_BITS = 12;
 
     private static final int ASKER_SHIFT = Long.SIZE - ASKER_BITS;
@@ -29,38 +31,39 @@ public final class DialogueTable {
     private long kept;
     private long opened;
 
-    /// No dialogue yet.
+    /// Creates a table without dialogues.
     ///
-    /// @param asker its lowest twelve bits stand highest in each correlation, see [#askerOf]
+    /// @param asker the requester's id from [#askerOf]; its lowest 12 bits become the highest bits of each
+    ///     correlation
     public DialogueTable(long asker) {
         this.asker = prefixOf(asker);
     }
 
-    /// What identifies a part of a node during one start of its process.
+    /// Returns the id of one component of a node during one run of its process.
     ///
-    /// @param boot random for each start
-    /// @param part 0 to 31
+    /// @param boot a random number for each start of the process
+    /// @param part the number of the component, 0 to 31
     public static long askerOf(long boot, int part) {
         return boot << PART_BITS | part;
     }
 
-    /// The part of the node that has asked.
+    /// Returns the number of the component that sent the request with this correlation.
     public static int partOf(long correlation) {
         return (int) (correlation >>> ASKER_SHIFT) & ((1 << PART_BITS) - 1);
     }
 
-    /// What all correlations of an asker have in common.
+    /// Returns the high bits that all correlations of a requester share.
     public static long prefixOf(long asker) {
         return asker << ASKER_SHIFT;
     }
 
-    /// The numbers of a dialogue that lasts as long as the process. All such begin before any other.
+    /// Returns the numbers for a dialogue that lasts as long as the process. Must not be called after [#open].
     public Correlations keep() {
-        Invariant.check(opened == 0, "what lasts begins first");
+        Invariant.check(opened == 0, "permanent dialogues must be opened before all others");
         return correlationsOf(kept++);
     }
 
-    /// The numbers of a dialogue that ends.
+    /// Returns the numbers for a temporary dialogue.
     public Correlations open() {
         return correlationsOf(kept + opened++ % (DIALOGUES_MAX - kept));
     }
@@ -69,12 +72,12 @@ public final class DialogueTable {
         return new Correlations(asker | dialogue << QUESTION_BITS);
     }
 
-    /// Whether a number is of this asker's start.
+    /// Returns whether a correlation belongs to this requester in this run of the process.
     public boolean isOwn(long correlation) {
         return prefixOf(correlation >>> ASKER_SHIFT) == asker;
     }
 
-    /// What all its numbers have in common.
+    /// Returns the high bits that all correlations of this table share.
     public long asker() {
         return asker;
     }

@@ -1,23 +1,23 @@
 package io.murmur.machine.dialogue;
 
-/// How long a question waits for its answers.
+/// The timeouts and the number of attempts for a request, with exponential backoff.
 ///
-/// @param millis before it is asked again; twice as long after each further time
-/// @param millisMax the longest of these waits
-/// @param asksMax how often it is asked; after the last time it waits once more, and is given up
+/// @param millis the timeout of the first attempt; it doubles with each further attempt
+/// @param millisMax the upper limit of the timeout
+/// @param asksMax the maximum number of attempts; the request fails when the last one times out
 public record Patience(long millis, long millisMax, int asksMax) {
 
-    /// Of who asks again, and gives up, by a clock of its own.
+    /// The policy for a caller that retries and times out by its own timer.
     public static final Patience ENDLESS = new Patience(0, 0, Integer.MAX_VALUE);
 
     private static final int DOUBLINGS_MAX = 16;
 
-    /// To ask again and again at the same pace.
+    /// Returns a policy that retries at a fixed interval.
     public static Patience steady(long millis, int asksMax) {
         return new Patience(millis, millis, asksMax);
     }
 
-    /// How long to wait after the question was asked for the `asks`th time.
+    /// Returns the timeout of the attempt with the number `asks`, counted from 1.
     long millisAfter(int asks) {
         return Math.min(millis << Math.min(asks - 1, DOUBLINGS_MAX), millisMax);
     }

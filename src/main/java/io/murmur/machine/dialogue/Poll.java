@@ -7,13 +7,17 @@ import io.murmur.machine.Outputs;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// One question to several nodes, each of which counts once. Mutable, owned by one dialogue.
+/// Sends one request to several nodes, retries it, and counts the replies towards a quorum. Each node counts once.
+/// Mutable, and owned by one dialogue.
 ///
-/// Open -> Enough: as many have agreed as are needed. Open -> Impossible: too few are left that have not
-/// declined, or the question was asked as often as it may be. Impossible -> Enough: late answers count.
+/// The protocol interprets each reply, and calls [#agree] or [#decline]. The status changes as follows:
+///
+/// - `OPEN` -> `ENOUGH` when the required number of nodes has agreed.
+/// - `OPEN` -> `IMPOSSIBLE` when too many nodes have declined, or the last attempt has timed out.
+/// - `IMPOSSIBLE` -> `ENOUGH` is possible, because late replies count.
 public final class Poll {
 
-    /// What a poll has come to.
+    /// Whether the quorum has been reached, or can still be reached.
     public enum Status {
         OPEN,
         ENOUGH,
@@ -29,15 +33,15 @@ public final class Poll {
     private long waitsUntilNanos;
     private boolean isLate;
 
-    /// A question that was not asked yet.
+    /// Creates a poll whose request has not been sent yet.
     ///
-    /// @param nodes who is asked
-    /// @param needed how many of them have to agree
+    /// @param nodes the nodes to ask
+    /// @param needed the number of nodes that have to agree
     public Poll(List<NodeId> nodes, int needed, Patience patience) {
         this(Voters.of(nodes), needed, patience);
     }
 
-    /// The same for nodes that may be two lists.
+    /// Creates a poll for [Voters], which are two lists while a replica moves.
     public Poll(Voters voters, int needed, Patience patience) {
         this.nodes = voters.nodes();
         this.needed = needed;
@@ -46,7 +50,8 @@ public final class Poll {
         this.declined = new Tally(voters);
     }
 
-    /// Asks all that have not agreed: who has declined may have changed its mind.
+    /// Sends the request to all nodes that have not agreed. That includes nodes that have declined, because their
+    /// state may have changed.
     public void ask(Message question, int waitsMillis, Now now, Outputs<?> out) {
         timesAsked++;
         waitsUntilNanos = now.nanosAfterMillis(patience.millisAfter(timesAsked));
@@ -57,24 +62,24 @@ public final class Poll {
         }
     }
 
-    /// The same for a question that is answered however late it arrives.
+    /// Sends a request that must be handled however late it arrives.
     public void ask(Message question, Now now, Outputs<?> out) {
         ask(question, Outputs.NO_DEADLINE, now, out);
     }
 
-    /// The same for a question that need not be answered once it is asked again.
+    /// Sends a request that the receiver may drop once the next attempt is due.
     public void askWithinPatience(Message question, Now now, Outputs<?> out) {
         ask(question, (int) Math.min(Integer.MAX_VALUE, patience.millisAfter(timesAsked + 1)), now, out);
     }
 
-    /// Waits for one interval without asking. That does not count towards [Patience#asksMax].
+    /// Waits for one interval without sending. This does not count towards [Patience#asksMax].
     public void pass(Now now) {
         waitsUntilNanos = now.nanosAfterMillis(patience.millisAfter(1));
     }
 
-    /// Time has passed.
+    /// Checks the timeout on a tick.
     ///
-    /// @return whether to [#ask] again
+    /// @return whether the caller should retry with [#ask]
     public boolean tick(Now now) {
         if (!now.hasReached(waitsUntilNanos)) {
             return false;
@@ -83,52 +88,53 @@ public final class Poll {
         return status() == Status.OPEN;
     }
 
-    /// A node has answered as it was hoped. Strangers do not count.
+    /// Records a positive reply. Nodes that are not part of the poll are ignored.
     ///
-    /// @return whether it had not done so before
+    /// @return whether this is the node's first positive reply
     public boolean agree(NodeId node) {
         declined.remove(node);
         return agreed.add(node);
     }
 
-    /// A node has answered otherwise; what it has agreed to before still counts.
+    /// Records a negative reply. It is ignored if the node has already agreed.
     public void decline(NodeId node) {
         if (!agreed.has(node)) {
             declined.add(node);
         }
     }
 
-    /// Whether `node` is among those that are asked.
+    /// Returns whether `node` is part of the poll.
     public boolean includes(NodeId node) {
         return nodes.contains(node);
     }
 
-    /// Whether there is nothing more to wait for: all have answered, or the time for it is over.
+    /// Returns whether there is nothing left to wait for: all nodes have replied, or the last attempt has timed
+    /// out.
     public boolean isOver() {
         return isLate || agreed.count() + declined.count() == nodes.size();
     }
 
-    /// Whether all have agreed.
+    /// Returns whether all nodes have agreed.
     public boolean isUnanimous() {
         return agreed.count() == nodes.size();
     }
 
-    /// Whether `node` has agreed.
+    /// Returns whether `node` has agreed.
     public boolean hasAgreed(NodeId node) {
         return agreed.has(node);
     }
 
-    /// How many have agreed.
+    /// Returns the size of the quorum that has agreed.
     public int agreed() {
         return agreed.quorum();
     }
 
-    /// Whether as many have agreed as are needed.
+    /// Returns whether the required number of nodes has agreed.
     public boolean isEnough() {
         return agreed.quorum() >= needed;
     }
 
-    /// Whether as many have agreed as are needed, or may: those that can be reached.
+    /// Returns whether the nodes that have agreed or are reachable are enough for the quorum.
     public boolean canBeEnough(Predicate<NodeId> isReachable) {
         return agreed.canReach(needed, isReachable);
     }

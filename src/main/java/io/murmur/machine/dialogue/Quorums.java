@@ -1,16 +1,16 @@
 package io.murmur.machine.dialogue;
 
-/// How many of N replicas it takes.
+/// Computes quorum sizes for N replicas.
 public final class Quorums {
 
     private Quorums() {}
 
-    /// Of any two such sets of replicas, some replica is in both.
+    /// Returns the size of a majority. Any two majorities have a replica in common.
     public static int majorityOf(int replicas) {
         return replicas / 2 + 1;
     }
 
-    /// Of so many replicas, whichever they are, one took part in everything that took `quorum` of them: N - W + 1.
+    /// Returns N - W + 1, the smallest number of replicas that is certain to intersect every quorum of the size W.
     ///
     /// @param replicas N
     /// @param quorum W, or R

@@ -5,28 +5,28 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// Which of several nodes have done something, each counted once. Mutable.
+/// Counts nodes from a fixed list, such as those that have replied to a request. Each node counts once. Mutable.
 public final class Tally {
 
     private final Voters voters;
     private final List<NodeId> nodes;
     private final BitSet done;
 
-    /// A tally of nobody yet.
+    /// Creates an empty tally.
     public Tally(List<NodeId> nodes) {
         this(Voters.of(nodes));
     }
 
-    /// The same for nodes that may be two lists.
+    /// Creates an empty tally for [Voters], which are two lists while a replica moves.
     public Tally(Voters voters) {
         this.voters = voters;
         this.nodes = voters.nodes();
         this.done = new BitSet(nodes.size());
     }
 
-    /// Counts `node`; strangers do not count.
+    /// Counts `node`. Nodes that are not in the list are ignored.
     ///
-    /// @return whether it is one of them that was not counted before
+    /// @return whether the node is in the list and was not counted before
     public boolean add(NodeId node) {
         int index = nodes.indexOf(node);
         if (index < 0 || done.get(index)) {
@@ -36,7 +36,7 @@ public final class Tally {
         return true;
     }
 
-    /// Counts `node` no more.
+    /// Stops counting `node`.
     public void remove(NodeId node) {
         int index = nodes.indexOf(node);
         if (index >= 0) {
@@ -44,33 +44,33 @@ public final class Tally {
         }
     }
 
-    /// Whether `node` was counted.
+    /// Returns whether `node` is counted.
     public boolean has(NodeId node) {
         int index = nodes.indexOf(node);
         return index >= 0 && done.get(index);
     }
 
-    /// Whether so many are counted, or may be: those of them that can be counted on.
+    /// Returns whether the nodes that are counted or reachable form a quorum of `needed`.
     public boolean canReach(int needed, Predicate<NodeId> isReachable) {
         return voters.count(node -> has(node) || isReachable.test(node)) >= needed;
     }
 
-    /// The largest quorum that the counted nodes form.
+    /// Returns the size of the largest quorum that the counted nodes form.
     public int quorum() {
         return voters.isJoint() ? voters.count(this::has) : count();
     }
 
-    /// The largest quorum that the other nodes form.
+    /// Returns the size of the largest quorum that the uncounted nodes form.
     public int quorumOfOthers() {
         return voters.count(node -> !has(node));
     }
 
-    /// How many were counted.
+    /// Returns the number of counted nodes.
     public int count() {
         return done.cardinality();
     }
 
-    /// Counts from nothing again.
+    /// Resets the tally to empty.
     public void clear() {
         done.clear();
     }

@@ -5,19 +5,19 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The nodes whose answers count towards a quorum.
+/// The nodes whose replies count towards a quorum.
 ///
-/// While a replica moves they are two lists, the old one without `joining` and the new one without `leaving`, and a
-/// quorum has to be one of both. If the lists differ in length the quorum is that of the longer one, and all of the
-/// shorter one are enough for it.
+/// While a replica moves, there are two lists: the old list without `joining`, and the new list without `leaving`. A
+/// quorum must then be reached in both. If the lists differ in length, the quorum size is that of the longer list,
+/// and all nodes of the shorter list always satisfy it.
 ///
-/// @param nodes all of them, of both lists
+/// @param nodes all nodes of both lists
 public record Voters(
         List<NodeId> nodes,
         @Nullable NodeId joining,
         @Nullable NodeId leaving) {
 
-    /// One list.
+    /// Returns the voters of a partition without a move.
     public static Voters of(List<NodeId> nodes) {
         return new Voters(nodes, null, null);
     }
@@ -26,12 +26,12 @@ public record Voters(
         return joining != null || leaving != null;
     }
 
-    /// N: the length of the longer list.
+    /// Returns N, the length of the longer list.
     public int size() {
         return nodes.size() - (joining != null && leaving != null ? 1 : 0);
     }
 
-    /// The largest quorum that the nodes form for which `counts` holds.
+    /// Returns the size of the largest quorum among the nodes that satisfy `counts`.
     public int count(Predicate<NodeId> counts) {
         int all = 0;
         for (NodeId node : nodes) {

@@ -1,9 +1,9 @@
-/// Asking nodes, once for all protocols: who is asked, how many answers are needed, when the silent ones are asked
-/// again, and when to give up.
+/// Quorum requests with retries, shared by all protocols: which nodes are asked, how many replies are needed, when to
+/// retry, and when to fail.
 ///
-/// [Poll] asks several nodes one question. [DialogueTable] gives each dialogue correlation numbers of its own, so
-/// that a reply finds its question. [Quorums] has the sums of N, R and W. What an answer means is the protocol's
-/// business: it tells the poll whether a node has agreed or declined.
+/// [Poll] sends one request to several nodes. [DialogueTable] hands out the correlation numbers that match replies to
+/// requests. [Quorums] computes quorum sizes from N, R and W. The protocol itself interprets each reply, and tells
+/// the poll whether the node has agreed or declined.
 @NullMarked
 package io.murmur.machine.dialogue;
 

@@ -4,14 +4,14 @@ import io.murmur.machine.Key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What the clients of one node have done recently. Immutable.
+/// Statistics of the recent client commands on one node, for the dashboard. Immutable.
 ///
-/// @param seconds the length of the period that was sampled; 0 if sampling has only just begun
-/// @param hotKeys the most frequent first
-/// @param slowCommands the newest first; they can be older than the period
+/// @param seconds the length of the sampled period; 0 if sampling has only just begun
+/// @param hotKeys the most used keys, most frequent first
+/// @param slowCommands the slow commands, newest first; they can be older than the period
 public record Activity(double seconds, List<Load> loads, List<HotKey> hotKeys, List<SlowCommand> slowCommands) {
 
-    /// That of a node which does not serve yet.
+    /// The activity of a node that does not serve yet.
     public static final Activity NONE = new Activity(0, List.of(), List.of(), List.of());
 
     public Activity {
@@ -20,7 +20,7 @@ public record Activity(double seconds, List<Load> loads, List<HotKey> hotKeys, L
         slowCommands = List.copyOf(slowCommands);
     }
 
-    /// Time by its kind.
+    /// A latency, divided into its [TimeKind]s.
     public record Delay(double networkSeconds, double processingSeconds, double waitingSeconds) {
 
         public static final Delay ZERO = new Delay(0, 0, 0);
@@ -38,7 +38,7 @@ public record Activity(double seconds, List<Load> loads, List<HotKey> hotKeys, L
             return networkSeconds + processingSeconds + waitingSeconds;
         }
 
-        /// Adds a multiple of another delay.
+        /// Returns this delay plus `factor` times `other`.
         public Delay plus(Delay other, double factor) {
             return new Delay(
                     networkSeconds + factor * other.networkSeconds,
@@ -47,7 +47,7 @@ public record Activity(double seconds, List<Load> loads, List<HotKey> hotKeys, L
         }
     }
 
-    /// The reads or the writes of one namespace.
+    /// The rate and latency of the reads or the writes of one namespace.
     ///
     /// @param namespace null for commands that name no key themselves, such as `EXEC`
     public record Load(

@@ -2,12 +2,12 @@ package io.murmur.machine.trace;
 
 import org.jspecify.annotations.Nullable;
 
-/// What a coordinator did for an operation in one turn, and what triggered it. Immutable.
+/// The work that a coordinator did for an operation in one [Turn], and its trigger. Immutable.
 ///
-/// @param beganNanos when it could begin: the turn had begun, and the trigger had arrived
-/// @param cause the answer that triggered it; null for the first step, and after a timeout
-/// @param before after a timeout, the step whose requests were not answered; else null
-/// @param silentSinceNanos when those requests were sent; meaningless without them
+/// @param beganNanos the earliest time at which both the turn had begun and the trigger had arrived
+/// @param cause the call whose reply triggered the step; null for the first step, and after a timeout
+/// @param before after a timeout, the step whose requests got no reply; otherwise null
+/// @param silentSinceNanos the time at which those requests were sent; valid only if `before` is set
 record CoordinatorStep(
         Turn turn,
         long beganNanos,
@@ -15,7 +15,7 @@ record CoordinatorStep(
         @Nullable CoordinatorStep before,
         long silentSinceNanos) {
 
-    /// The first step of an operation.
+    /// Returns the first step of an operation.
     static CoordinatorStep first(Turn turn, long arrivedNanos) {
         return new CoordinatorStep(turn, Math.max(turn.beganNanos(), arrivedNanos), null, null, 0);
     }
@@ -24,13 +24,13 @@ record CoordinatorStep(
         return new CoordinatorStep(turn, Math.max(turn.beganNanos(), cause.arrivedNanos()), cause, null, 0);
     }
 
-    /// A step after the requests of `before` were not answered in time.
+    /// Returns the step that follows when the requests of `before` have timed out.
     static CoordinatorStep afterSilence(CoordinatorStep before, Turn turn) {
         long began = Math.max(turn.beganNanos(), before.beganNanos());
         return new CoordinatorStep(turn, began, null, before, before.leftNanos(began));
     }
 
-    /// When its messages were sent, at most `latest`.
+    /// Returns the time at which the step's messages were sent, capped at `latest`.
     long leftNanos(long latest) {
         return Math.max(beganNanos, turn.leftNanos(latest));
     }

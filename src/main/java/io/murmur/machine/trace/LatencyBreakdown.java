@@ -4,10 +4,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Where the time of an operation went, or of several consecutive ones. Immutable.
+/// The breakdown of the latency of an operation, or of several consecutive operations. Immutable.
 ///
 /// @param path the critical path: consecutive spans without gaps, whose sum is the total time
-/// @param hops a report for each request to a node, on the critical path or not
+/// @param hops a report for each request to a node, whether or not it is on the critical path
 public record LatencyBreakdown(List<Span> path, List<RemoteCallReport> hops) {
 
     public LatencyBreakdown {
@@ -15,7 +15,7 @@ public record LatencyBreakdown(List<Span> path, List<RemoteCallReport> hops) {
         hops = List.copyOf(hops);
     }
 
-    /// The time spent on `part`, in nanoseconds.
+    /// Returns the time spent on `part`, in nanoseconds.
     public long nanosOf(TimeKind part) {
         long nanos = 0;
         for (Span span : path) {
@@ -24,12 +24,12 @@ public record LatencyBreakdown(List<Span> path, List<RemoteCallReport> hops) {
         return nanos;
     }
 
-    /// The longest span; empty if the path is.
+    /// Returns the longest span, unless the path is empty.
     public Optional<Span> longest() {
         return path.stream().max(Comparator.comparingLong(Span::nanos));
     }
 
-    /// The total time in nanoseconds.
+    /// Returns the total time in nanoseconds.
     public long totalNanos() {
         long nanos = 0;
         for (Span span : path) {

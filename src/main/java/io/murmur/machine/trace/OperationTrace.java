@@ -6,14 +6,14 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Records the requests and answers of an operation at its coordinator, and which answer triggered each step.
+/// Records the requests and replies of an operation at its coordinator, and which reply triggered each step.
 ///
-/// The critical path is found backwards: from the final answer to the step that gave it, to the reply that triggered
-/// the step, to the step that had sent the request, and so on. Each span begins where the previous one ended. So the
-/// sum of all spans is the total time, whatever other nodes report.
+/// The critical path is found backwards: from the final reply to the step that produced it, to the reply that
+/// triggered that step, to the step that had sent the request, and so on. Each span begins where the previous one
+/// ended. The sum of all spans is therefore the total time, whatever other nodes report.
 ///
-/// Belongs to the coordinator until the operation is answered. It does not change afterwards, and any thread may read
-/// it.
+/// Only the coordinator uses the trace until the operation has its reply. After that it does not change, and any
+/// thread may read it.
 public final class OperationTrace {
 
     private final NodeId self;
@@ -22,12 +22,12 @@ public final class OperationTrace {
     private final List<RemoteCall> hops = new ArrayList<>(4);
     private @Nullable Turn turn;
     private @Nullable RemoteCall cause;
-    /// The step of the current turn; null until something happens in it.
+    /// The step of the current turn; null until the operation does something in that turn.
     private @Nullable CoordinatorStep current;
     private @Nullable CoordinatorStep latest;
     private long answeredNanos;
 
-    /// The trace of an operation that has just arrived.
+    /// Creates the trace of an operation that has just arrived.
     ///
     /// @param self the coordinator's node
     /// @param isDetailed whether a node to which the operation is forwarded should report its own spans
@@ -37,7 +37,7 @@ public final class OperationTrace {
         this.isDetailed = isDetailed;
     }
 
-    /// When the operation was submitted, by the coordinator's monotonic clock.
+    /// Returns the time at which the operation was submitted, by the coordinator's monotonic clock.
     public long arrivedNanos() {
         return arrivedNanos;
     }
@@ -46,19 +46,19 @@ public final class OperationTrace {
         return isDetailed;
     }
 
-    /// Begins the first step, or one after a timeout.
+    /// Begins the first step, or a step after a timeout.
     public void step(Turn now) {
         turn = now;
         cause = null;
         current = null;
     }
 
-    /// Begins a step triggered by the answer of a node to the request with this `correlation`.
+    /// Begins a step that is triggered by a node's reply to the request with this `correlation`.
     public void step(Turn now, NodeId from, long correlation, ServiceTime serviceTime) {
         step(now, from, correlation, serviceTime, List.of());
     }
 
-    /// The same for an answer that contains spans of its own.
+    /// Begins a step that is triggered by a reply that contains the remote node's own spans.
     public void step(Turn now, NodeId from, long correlation, ServiceTime serviceTime, List<Span> beyond) {
         step(now);
         RemoteCall call = findOpen(from, correlation);
@@ -66,7 +66,7 @@ public final class OperationTrace {
             call.answer(serviceTime, from.equals(self), beyond);
             cause = call;
         } else {
-            // A replica answers twice when it creates an event: with the event, and to say that it is stored.
+            // A replica that creates an event replies twice: with the event, and when the event is stored.
             for (RemoteCall answered : hops) {
                 cause = answered.isOf(from, correlation) ? answered : cause;
             }
@@ -82,9 +82,9 @@ public final class OperationTrace {
         return null;
     }
 
-    /// Records a request. If it is repeated before it was answered, it counts as one request.
+    /// Records a request. A retry before the reply counts as the same request.
     ///
-    /// @param isForwarded whether `to` coordinates the operation from now on
+    /// @param isForwarded whether `to` takes over as the coordinator of the operation
     public void ask(NodeId to, long correlation, boolean isForwarded) {
         RemoteCall known = findOpen(to, correlation);
         if (known != null) {
@@ -112,12 +112,13 @@ public final class OperationTrace {
         return latest == null ? CoordinatorStep.first(now, arrivedNanos) : CoordinatorStep.afterSilence(latest, now);
     }
 
-    /// The operation is answered in this step, with the time of the turn.
+    /// Records that the operation ends in this step. The time of the reply is the start of the step until
+    /// [#answeredAt] corrects it.
     public void conclude() {
         answeredNanos = currentStep().beganNanos();
     }
 
-    /// Sets the exact time of the answer.
+    /// Sets the exact time of the reply.
     public void answeredAt(long nanos) {
         answeredNanos = Math.max(answeredNanos, nanos);
     }
@@ -126,7 +127,7 @@ public final class OperationTrace {
         return answeredNanos;
     }
 
-    /// The critical path from arrival to answer.
+    /// Returns the critical path from the arrival to the reply.
     public List<Span> path() {
         List<Span> path = new ArrayList<>();
         addBackward(path);
@@ -134,7 +135,7 @@ public final class OperationTrace {
         return path;
     }
 
-    /// Appends the critical path, the last span first.
+    /// Appends the critical path in reverse order.
     public void addBackward(List<Span> path) {
         long until = answeredNanos;
         CoordinatorStep step = latest;
@@ -158,7 +159,7 @@ public final class OperationTrace {
         }
     }
 
-    /// A report for each request, in the order in which they were sent.
+    /// Returns a report for each request, in the order in which they were sent.
     public List<RemoteCallReport> hops() {
         List<RemoteCallReport> reports = new ArrayList<>(hops.size());
         for (RemoteCall call : hops) {

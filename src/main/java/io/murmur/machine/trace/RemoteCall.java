@@ -3,7 +3,8 @@ package io.murmur.machine.trace;
 import io.murmur.machine.NodeId;
 import java.util.List;
 
-/// A request to a node. Mutable until it is answered; not thread-safe.
+/// The timing of one request to a node, within an [OperationTrace]. Mutable until the reply arrives, and not
+/// thread-safe.
 final class RemoteCall {
 
     private final NodeId node;
@@ -18,8 +19,10 @@ final class RemoteCall {
     private long arrivedNanos;
     private List<Span> beyond = List.of();
 
-    /// @param correlation the same for each repetition
-    /// @param isForwarded whether the node coordinates from now on, and is not asked as a replica
+    /// Records a request.
+    ///
+    /// @param correlation the request's number, which is the same for each retry
+    /// @param isForwarded whether the node takes over as the coordinator, instead of acting as a replica
     RemoteCall(NodeId node, long correlation, CoordinatorStep askedIn, boolean isForwarded) {
         this.node = node;
         this.correlation = correlation;
@@ -35,10 +38,10 @@ final class RemoteCall {
         asked++;
     }
 
-    /// Records the answer. The times that it reports are limited to the time between request and answer.
+    /// Records the reply. The times that it reports are capped at the time between request and reply.
     ///
-    /// @param isHere whether the node asks itself, so that there is no network time
-    /// @param way spans reported by the node; empty for a replica
+    /// @param isHere whether the request went to this node itself, so that there is no network time
+    /// @param way the spans that the node reported; empty for a replica
     void answer(ServiceTime serviceTime, boolean isHere, List<Span> way) {
         isAnswered = true;
         beyond = way;
@@ -51,13 +54,13 @@ final class RemoteCall {
         waitedNanos = Math.min(serviceTime.waitedNanos(), stayed - workedNanos);
     }
 
-    /// The spans from request to answer, the last one first. Their sum is the time between the two.
+    /// Appends the spans from request to reply in reverse order. Their sum is the time between the two.
     void addBackward(List<Span> path) {
         long told = waitedNanos + workedNanos;
         for (Span span : beyond) {
             told -= span.stage().part() == TimeKind.NETWORK ? 0 : span.nanos();
         }
-        // Time after the reported spans, until the answer was sent.
+        // The time between the end of the reported spans and the sending of the reply.
         long leaving = Math.max(0, told);
         long network = networkNanos() - networkOf(beyond) + Math.min(0, told);
         if (beyond.isEmpty() || network < 0) {
@@ -95,7 +98,7 @@ final class RemoteCall {
         return arrivedNanos;
     }
 
-    /// The rest of the round trip.
+    /// Returns the part of the round trip that the remote node does not account for.
     private long networkNanos() {
         return arrivedNanos - departedNanos - waitedNanos - workedNanos;
     }

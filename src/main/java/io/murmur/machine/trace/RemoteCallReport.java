@@ -2,14 +2,14 @@ package io.murmur.machine.trace;
 
 import io.murmur.machine.NodeId;
 
-/// The result of a request to a node.
+/// The timing of one request to a node.
 ///
-/// @param asked how often it was sent; time lost with lost messages counts as network time
-/// @param isAnswered whether an answer came before the operation ended; if not, the times are 0
-/// @param isCritical whether the operation waited for this answer
-/// @param networkNanos round trip without the times that the node reports
-/// @param waitingNanos time in queues of the node
-/// @param processingNanos time of work in the node
+/// @param asked how often the request was sent; time lost because of lost messages counts as network time
+/// @param isAnswered whether a reply arrived before the operation ended; if not, the times are 0
+/// @param isCritical whether the operation waited for this reply
+/// @param networkNanos the round trip time minus the times that the node reports
+/// @param waitingNanos the time in the node's queues
+/// @param processingNanos the processing time on the node
 public record RemoteCallReport(
         NodeId node,
         int asked,

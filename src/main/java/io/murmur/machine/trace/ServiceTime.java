@@ -1,13 +1,13 @@
 package io.murmur.machine.trace;
 
-/// How long a node took to answer a request, according to that node.
+/// The time that a node took to reply to a request, as that node reports it.
 ///
-/// @param arrivedNanos when the answer arrived, by the monotonic clock of the requester
-/// @param waitedNanos how long the request waited in queues there
-/// @param workedNanos how long it was processed there
+/// @param arrivedNanos the time at which the reply arrived, by the requester's monotonic clock
+/// @param waitedNanos how long the request waited in the node's queues
+/// @param workedNanos how long the node processed the request
 public record ServiceTime(long arrivedNanos, long waitedNanos, long workedNanos) {
 
-    /// For an answer without times.
+    /// Returns the value for a reply that reports no times.
     public static ServiceTime unknown(long arrivedNanos) {
         return new ServiceTime(arrivedNanos, 0, 0);
     }

@@ -3,10 +3,10 @@ package io.murmur.machine.trace;
 import io.murmur.machine.NodeId;
 import java.util.List;
 
-/// A part of an operation's time.
+/// The time that an operation spent in one [Stage] on one node.
 ///
-/// @param node where the time was spent; for [Stage#LINK] the remote node
-/// @param nanos its length, not negative
+/// @param node the node on which the time was spent; for [Stage#LINK], the remote node
+/// @param nanos the duration, which is not negative
 public record Span(Stage stage, NodeId node, long nanos) {
 
     /// Appends a span unless it is empty.

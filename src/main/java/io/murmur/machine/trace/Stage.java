@@ -2,21 +2,21 @@ package io.murmur.machine.trace;
 
 import java.util.Locale;
 
-/// Where an operation spends time.
+/// The stages in which an operation spends time. Their names appear in command replies, see [#text].
 public enum Stage {
-    /// In the Redis server, waiting for earlier commands of its connection.
+    /// In the Redis server, waiting for earlier commands of the same connection.
     DOOR_LINE(TimeKind.WAITING),
     /// In the Redis server: reading the command, or creating the reply.
     DOOR(TimeKind.PROCESSING),
-    /// In the Redis server, after the outcome has arrived: the connection's thread is busy.
+    /// In the Redis server, waiting for the connection's thread after the outcome has arrived.
     DOOR_RETURN(TimeKind.WAITING),
-    /// In the queue of the coordinator, or on the way to a leader within the node of the client.
+    /// In the queue of the coordinator, or on the way to a leader within the client's node.
     COORDINATOR_QUEUE(TimeKind.WAITING),
-    /// At the coordinator, which handles the batch with the operation or an answer to it.
+    /// At the coordinator, while it handles the batch that contains the operation or a reply to it.
     COORDINATOR(TimeKind.PROCESSING),
     /// On the way to another node and back.
     LINK(TimeKind.NETWORK),
-    /// In the queue of a replica, and until the write of its batch to the disk begins.
+    /// In the queue of a replica, until the write of its batch to the disk begins.
     REPLICA_QUEUE(TimeKind.WAITING),
     /// At a replica, which reads, decides, writes and syncs.
     REPLICA(TimeKind.PROCESSING),
@@ -24,18 +24,18 @@ public enum Stage {
     OWNER_QUEUE(TimeKind.WAITING),
     /// At the node to which the operation was forwarded: all processing time, unless its spans are known.
     OWNER(TimeKind.PROCESSING),
-    /// At the leader of a `raft` partition, until a majority of its replicas has on disk what a command changed, or
-    /// has confirmed that it still leads.
+    /// At the leader of a `raft` partition, until a majority of replicas has the command's changes on disk, or has
+    /// confirmed the leadership.
     MAJORITY(TimeKind.NETWORK),
-    /// Waiting for nodes that did not answer, until a timeout.
+    /// Waiting for nodes that did not reply, until a timeout.
     SILENCE(TimeKind.WAITING),
-    /// A round that reads without changing anything: of Paxos, or of a transaction across groups.
+    /// A read-only round of Paxos, or of a transaction across groups.
     READ(TimeKind.NETWORK),
     /// A round in which a transaction locks the keys that its coordinator has to read.
     LOCK(TimeKind.NETWORK),
     /// The first round of a transaction or of Paxos, until the votes or promises are on enough disks.
     PREPARE(TimeKind.NETWORK),
-    /// Until the decision of a transaction is on the coordinator's disk, or on those of a majority.
+    /// Waiting until the decision of a transaction is on the coordinator's disk, or on the disks of a majority.
     DECIDE(TimeKind.NETWORK),
     /// The round in which the participants apply a transaction. Only `KV.DELAYS` waits for it.
     COMMIT(TimeKind.NETWORK),
@@ -52,7 +52,7 @@ public enum Stage {
         return part;
     }
 
-    /// The name in commands.
+    /// Returns the name that command replies use.
     public String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

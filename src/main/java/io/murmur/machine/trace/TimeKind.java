@@ -2,16 +2,16 @@ package io.murmur.machine.trace;
 
 import java.util.Locale;
 
-/// The kinds of time.
+/// The three kinds into which an operation's latency is divided.
 public enum TimeKind {
-    /// Between nodes: links, kernels, and queues of the transport.
+    /// Time between nodes: on the network, in the kernels, and in the queues of the transport.
     NETWORK,
     /// Work on the operation or on its batch, including disk I/O.
     PROCESSING,
-    /// Waiting in a queue, or for a node that did not answer.
+    /// Waiting in a queue, or for a node that did not reply.
     WAITING;
 
-    /// The name in commands and metrics.
+    /// Returns the name that command replies and metrics use.
     public String text() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -1,7 +1,7 @@
 package io.murmur.machine.trace;
 
-/// One turn of a coordinator: the batch it handles after it was woken. All its messages to other nodes are sent
-/// together at the end. Not thread-safe.
+/// One turn of a coordinator, in which it handles one batch of inputs. All messages to other nodes are sent together
+/// at the end of the turn. Not thread-safe.
 public final class Turn {
 
     private final long beganNanos;
@@ -16,14 +16,14 @@ public final class Turn {
         return beganNanos;
     }
 
-    /// The messages of this turn were sent.
+    /// Records the time at which the messages of this turn were sent.
     public void leave(long nanos) {
         leftNanos = nanos;
         hasLeft = true;
     }
 
-    /// When they were sent, or `latest` if that is earlier: the first message may have arrived before the last one was
-    /// sent.
+    /// Returns the time at which the messages were sent, or `latest` if that is earlier. The first message may have
+    /// arrived before the last one was sent.
     long leftNanos(long latest) {
         return hasLeft ? Math.min(leftNanos, latest) : latest;
     }

@@ -21,20 +21,22 @@ import org.jspecify.annotations.Nullable;
 
 /// Receives large messages in pieces, within a memory limit.
 ///
-/// States of a transfer: waiting for memory -> admitted, with credit for pieces -> ended: complete, damaged,
-/// withdrawn, or forgotten after a silence. Every offer and every piece is answered with a grant: what has
-/// arrived, and what may be sent.
+/// A transfer first waits for memory. It is then admitted, and gets credit for pieces. It ends when it is complete,
+/// damaged, withdrawn by the sender, or silent for too long. The receiver replies to every offer and every piece with
+/// a *grant*, which says which pieces have arrived and which may be sent.
 public final class ChunkReceiver {
 
     private final TransferLimits limits;
     private final long boot;
-    /// In the order of their offers.
+    /// The waiting and the admitted transfers, in the order of their offers.
     private final LinkedHashMap<TransferId, Incoming> transfers = new LinkedHashMap<>();
-    /// The last ended transfers, each with the answer to what comes late. Thanks to them no message is received
-    /// twice.
+    /// The most recently ended transfers, each with the reply for late messages. They keep a message from being
+    /// received twice.
     private final LinkedHashMap<TransferId, ChunkMessage.ToSender> ended = new LinkedHashMap<>();
 
-    /// @param boot random for each start of this process
+    /// Creates a receiver.
+    ///
+    /// @param boot a random number for each start of this process
     public ChunkReceiver(TransferLimits limits, long boot) {
         this.limits = limits;
         this.boot = boot;
@@ -48,7 +50,7 @@ public final class ChunkReceiver {
         if (transfer != null) {
             onKnown(transfer, message, now, out);
         } else if (message instanceof Stopped) {
-            // Never answered: it may be the answer to a grant that came late.
+            // Never reply to this message, because it may itself be the reply to a late grant.
         } else if (end != null) {
             out.send(from, end);
         } else if (message instanceof Offered offered) {
@@ -95,8 +97,8 @@ public final class ChunkReceiver {
         }
     }
 
-    /// Gives memory to waiting offers. The sender that has least comes first, with its oldest offer. If that
-    /// does not fit yet, all others wait, so that every offer is admitted in the end.
+    /// Assigns memory to waiting offers. The oldest offer of the sender with the least memory comes first. If it
+    /// does not fit yet, all other offers wait too, so that no offer starves.
     private void admit(Outputs<TransferResult> out) {
         Incoming next = next();
         while (next != null && limits.incoming().hasRoomFor(next.bytes(), held(_ -> true))) {
@@ -106,7 +108,7 @@ public final class ChunkReceiver {
         }
     }
 
-    /// The next offer to be admitted. A sender whose share is full is passed over.
+    /// Returns the next offer to admit, or null if there is none. A sender that has used up its share is skipped.
     private @Nullable Incoming next() {
         Set<NodeId> senders = new TreeSet<>();
         Incoming next = null;
@@ -148,7 +150,7 @@ public final class ChunkReceiver {
         admit(out);
     }
 
-    /// Time has passed: forgets transfers of which nothing was heard for long.
+    /// Handles a timer tick: drops the transfers that have been silent for too long.
     public void tick(Now now, Outputs<TransferResult> out) {
         for (Incoming transfer : List.copyOf(transfers.values())) {
             if (transfer.isSilent(now, limits.timeouts().silenceMillis())) {
@@ -170,12 +172,12 @@ public final class ChunkReceiver {
         }
     }
 
-    /// Whether ticks are needed.
+    /// Returns whether ticks are needed.
     public boolean hasWork() {
         return !transfers.isEmpty();
     }
 
-    /// The waiting offers, and the messages that arrive.
+    /// Returns the waiting and the admitted transfers.
     Collection<Incoming> transfers() {
         return transfers.values();
     }

@@ -18,32 +18,33 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Sends large messages in pieces, as far as each receiver grants.
+/// Sends large messages in pieces, with flow control by the receiver.
 ///
-/// A message is offered, and its pieces are sent as far as the receiver has granted them. After each pause
-/// without an answer the offer is repeated, and so are the pieces in flight. A transfer fails when its time is
-/// over, when several offers remain without an answer, or when the receiver stops it. Only failures are
-/// reported.
+/// The sender offers a message, and sends the pieces that the receiver has granted. After each timeout without a
+/// reply, it resends the offer and the pieces in flight. A transfer fails when its deadline passes, when several
+/// offers get no reply, or when the receiver stops it. Only failures are reported.
 public final class ChunkSender {
 
     private final TransferLimits limits;
     private final long boot;
-    /// The transfer that has waited longest for its turn to send a piece comes first.
+    /// The open transfers. The transfer that has waited longest to send a piece comes first.
     private final LinkedHashMap<TransferId, Outgoing> transfers = new LinkedHashMap<>();
 
     private long lastNumber;
 
-    /// @param boot random for each start of this process
+    /// Creates a sender.
+    ///
+    /// @param boot a random number for each start of this process
     public ChunkSender(TransferLimits limits, long boot) {
         this.limits = limits;
         this.boot = boot;
     }
 
-    /// Offers a message to its receiver, or refuses it at once. A message that is being sent already is not
-    /// sent twice.
+    /// Offers a message to its receiver, or rejects it at once. A message that is already being sent is not sent
+    /// twice.
     ///
-    /// @param remainingMillis how long the message is of use; [ChunkMessage.Offered#UNLIMITED] if there is no
-    ///     limit
+    /// @param remainingMillis the time after which the message is useless; [ChunkMessage.Offered#UNLIMITED] if
+    ///     there is no limit
     public void submit(Subject subject, ByteChain message, int remainingMillis, Now now, Outputs<TransferResult> out) {
         if (transfers.values().stream().anyMatch(known -> known.subject().equals(subject))) {
             return;
@@ -101,7 +102,7 @@ public final class ChunkSender {
         sendPieces(from, out);
     }
 
-    /// Time has passed. To be called several times within [TransferLimits.Timeouts#resendMillis].
+    /// Handles a timer tick. Must be called several times within [TransferLimits.Timeouts#resendMillis].
     public void tick(Now now, Outputs<TransferResult> out) {
         Set<NodeId> silent = new TreeSet<>();
         for (Outgoing transfer : List.copyOf(transfers.values())) {
@@ -119,8 +120,8 @@ public final class ChunkSender {
         silent.forEach(to -> sendPieces(to, out));
     }
 
-    /// Sends what `to` has granted, of all its transfers in turn, until the maximum number of pieces is in
-    /// flight.
+    /// Sends the pieces that `to` has granted, round-robin over its transfers, until the maximum number of pieces
+    /// is in flight.
     private void sendPieces(NodeId to, Outputs<TransferResult> out) {
         int more = limits.credit().inFlightPiecesMax() - inFlightPieces(to);
         for (Outgoing next = next(to); next != null && more > 0; next = next(to)) {
@@ -146,17 +147,17 @@ public final class ChunkSender {
         out.answer(subject.correlation(), new TransferResult.GivenUp(subject, reason, transfer.isSurelyNotDelivered()));
     }
 
-    /// Whether ticks are needed.
+    /// Returns whether ticks are needed.
     public boolean hasWork() {
         return !transfers.isEmpty();
     }
 
-    /// The messages being sent.
+    /// Returns the open transfers.
     Collection<Outgoing> transfers() {
         return transfers.values();
     }
 
-    /// Pieces sent to `to` but not acknowledged.
+    /// Returns the number of pieces that were sent to `to` and are not acknowledged yet.
     int inFlightPieces(NodeId to) {
         int inFlight = 0;
         for (Outgoing transfer : transfers.values()) {

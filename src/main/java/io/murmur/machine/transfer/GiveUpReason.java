@@ -4,13 +4,13 @@ import io.murmur.machine.transfer.message.StopReason;
 
 /// Why a large message could not be sent.
 public enum GiveUpReason {
-    /// It exceeds the maximum size of this node or of the receiver.
+    /// The message exceeds the maximum size of this node or of the receiver.
     TOO_LARGE,
     /// The memory for messages to this receiver, or to all receivers, is used up.
     NO_ROOM,
-    /// Its time is over.
+    /// The message's deadline has passed.
     EXPIRED,
-    /// The receiver did not answer.
+    /// The receiver did not reply.
     SILENT,
     /// The process of the receiver has been restarted.
     RECEIVER_RESTARTED,

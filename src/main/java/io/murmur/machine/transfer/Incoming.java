@@ -10,9 +10,10 @@ import io.murmur.machine.transfer.message.TransferId;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
-/// A message being received: waiting for memory, then admitted, then complete.
+/// The receiver's state of one transfer. The transfer first waits for memory, is then admitted, and is finally
+/// complete.
 ///
-/// Its memory is allocated with the first piece, so an offer that is never followed by a piece costs nothing.
+/// The buffer is allocated with the first piece, so an offer that is never followed by a piece costs nothing.
 final class Incoming {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -69,7 +70,7 @@ final class Incoming {
                 : (int) Math.max(0, offered.remainingMillis() - passedMillis);
     }
 
-    /// The state for the sender: it may send a few pieces after the first missing one.
+    /// Returns the grant for the sender, which allows a window of pieces from the first missing one.
     Granted grant() {
         int received = arrived.nextClearBit(0);
         long[] beyond = arrived.get(received + 1, received + 1 + Long.SIZE).toLongArray();
@@ -77,7 +78,8 @@ final class Incoming {
         return new Granted(id(), received, beyond.length == 0 ? 0 : beyond[0], upToPiece);
     }
 
-    /// Stores a piece. Returns whether it belongs to this message: a defect of the sender must not do harm.
+    /// Stores a piece, and returns whether it is valid for this message. The check keeps a bug in the sender from
+    /// doing harm.
     boolean take(Sent sent) {
         int index = sent.index();
         boolean fits = admitted
@@ -93,7 +95,7 @@ final class Incoming {
         return fits;
     }
 
-    /// The message; null while pieces are missing.
+    /// Returns the complete message, or null while pieces are missing.
     @Nullable
     ByteSlice whole() {
         return message == null || arrived.cardinality() < offered.pieces() ? null : ByteSlice.ofOwned(message);
@@ -103,7 +105,7 @@ final class Incoming {
         return whole.crc32c() != offered.checksum();
     }
 
-    /// Size of the allocated memory.
+    /// Returns the size of the allocated buffer.
     int allocatedBytes() {
         return message == null ? 0 : message.length;
     }

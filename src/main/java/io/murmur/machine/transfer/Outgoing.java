@@ -11,7 +11,7 @@ import io.murmur.machine.transfer.message.ChunkMessage.Sent;
 import io.murmur.machine.transfer.message.TransferId;
 import java.util.List;
 
-/// A message being sent: which pieces its receiver has, and which may be sent.
+/// The sender's state of one transfer: which pieces the receiver has, and which may be sent.
 final class Outgoing {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -71,24 +71,25 @@ final class Outgoing {
         return now.hasReached(deadlineNanos);
     }
 
-    /// Offers the message. When it does so again, pieces in flight count as lost, and may be sent again.
+    /// Offers the message. When the offer is resent, the pieces in flight count as lost, and may be sent again.
     void offer(Now now, Outputs<?> out) {
         long remainingMillis = Math.max(0, deadlineNanos - now.nanos()) / NANOS_PER_MILLI;
         next = received;
         offer.ask(offered.within(isLimited() ? (int) remainingMillis : Offered.UNLIMITED), now, out);
     }
 
-    /// Whether to [#offer] again, since nothing was heard for a while.
+    /// Returns whether to [#offer] again, because the receiver has been silent for a while.
     boolean isOfferDue(Now now) {
         return offer.tick(now);
     }
 
-    /// Whether the last offers were not answered.
+    /// Returns whether the maximum number of offers has timed out without a reply.
     boolean isUnanswered() {
         return offer.isOver();
     }
 
-    /// Handles a grant: the receiver is there, so the patience begins anew. A defect of it must not do harm.
+    /// Handles a grant, which proves that the receiver is alive and so restarts the timeout. An impossible grant is
+    /// ignored, so that a bug in the receiver does no harm.
     void accept(Granted granted, Now now) {
         boolean isPossible = granted.received() <= granted.upToPiece() && granted.upToPiece() <= offered.pieces();
         if (isPossible) {
@@ -119,7 +120,7 @@ final class Outgoing {
         return new Sent(id(), index, message.slice(from, offered.lengthOf(index)));
     }
 
-    /// Whether a piece was never sent, so that the receiver cannot have the message.
+    /// Returns whether some piece was never sent, so that the receiver cannot have the message.
     boolean isSurelyNotDelivered() {
         return !allSentOnce;
     }

@@ -4,19 +4,19 @@ import io.murmur.machine.dialogue.Patience;
 import io.murmur.machine.transfer.message.ChunkMessage.Offered;
 import java.util.LongSummaryStatistics;
 
-/// Limits of large messages, `murmur.transfer` in the configuration. They are the same on all nodes of a cluster,
-/// so that every node accepts what another one sends.
+/// The limits for large messages, from `murmur.transfer` in the configuration. They are the same on all nodes of a
+/// cluster, so that every node accepts what another one sends.
 ///
-/// @param pieceBytes size of a piece; with its headers it must fit into a frame
-/// @param messageBytesMax maximum size of a message; at least a few times the longest value, since an object may
-///     contain siblings
-/// @param credit limits of pieces in flight
-/// @param outgoing memory limits of the sender; beyond them messages are refused at once
-/// @param incoming memory limits of the receiver; beyond them offers wait
-/// @param waitingPerPeerMax maximum number of waiting offers of one sender; at least as many as it may send.
-///     Further ones, for example those of an earlier process, have to be repeated
-/// @param endedMax number of ended transfers that a receiver remembers, to recognise late messages
-/// @param timeouts when something is repeated or given up
+/// @param pieceBytes the size of a piece; with its headers it must fit into a frame
+/// @param messageBytesMax the maximum size of a message; at least a few times the longest value, because an object
+///     may contain siblings
+/// @param credit the limits for pieces in flight
+/// @param outgoing the sender's memory limits; messages beyond them are rejected at once
+/// @param incoming the receiver's memory limits; offers beyond them wait
+/// @param waitingPerPeerMax the maximum number of waiting offers from one sender; at least as many as a sender may
+///     send. Further offers, for example after those of an earlier process, have to be resent
+/// @param endedMax the number of ended transfers that a receiver remembers, to recognise late messages
+/// @param timeouts the timeouts for retries and failures
 public record TransferLimits(
         int pieceBytes,
         int messageBytesMax,
@@ -27,10 +27,10 @@ public record TransferLimits(
         int endedMax,
         Timeouts timeouts) {
 
-    /// Limits of pieces in flight.
+    /// The limits for pieces in flight.
     ///
-    /// @param windowPieces pieces of a transfer after the first missing one that a sender may send
-    /// @param inFlightPiecesMax pieces of all transfers to one receiver that may be unacknowledged
+    /// @param windowPieces how many pieces of a transfer may be sent, counted from the first missing one
+    /// @param inFlightPiecesMax how many pieces of all transfers to one receiver may be unacknowledged
     public record Credit(int windowPieces, int inFlightPiecesMax) {
 
         /// The number of pieces that a grant can describe.
@@ -51,27 +51,28 @@ public record TransferLimits(
             require(transfersMax, transfersPerPeerMax, 1 << 20, "(outgoing or incoming).transfers-max");
         }
 
-        /// Whether a message has room beside all others, whose sizes are `held`.
+        /// Returns whether a message fits within the total limits. `held` has the sizes of all other messages.
         boolean hasRoomFor(int bytes, LongSummaryStatistics held) {
             return held.getSum() + bytes <= bytesMax && held.getCount() < transfersMax;
         }
 
-        /// Whether a message has room beside the others of its peer, whose sizes are `held`.
+        /// Returns whether a message fits within the limits of its peer. `held` has the sizes of that peer's
+        /// other messages.
         boolean hasShareFor(int bytes, LongSummaryStatistics held) {
             return held.getSum() + bytes <= bytesPerPeerMax && held.getCount() < transfersPerPeerMax;
         }
     }
 
-    /// When something is repeated or given up.
+    /// The timeouts for retries and failures of transfers.
     ///
-    /// @param resendMillis silence after which a sender repeats its offer; doubled with each attempt, up to
-    ///     [#BACKOFF_MAX] times
-    /// @param attemptsMax number of repeated offers without an answer after which a transfer fails
-    /// @param lifetimeMillisMax maximum duration of a transfer without a remaining time of its own
-    /// @param silenceMillis silence after which a receiver removes a transfer
+    /// @param resendMillis the silence after which a sender resends its offer; it doubles with each attempt, up to
+    ///     [#BACKOFF_MAX] times this value
+    /// @param attemptsMax the number of resent offers without a reply after which a transfer fails
+    /// @param lifetimeMillisMax the maximum duration of a transfer whose message has no deadline
+    /// @param silenceMillis the silence after which a receiver drops a transfer
     public record Timeouts(long resendMillis, int attemptsMax, long lifetimeMillisMax, long silenceMillis) {
 
-        /// Maximum time between two attempts, as a multiple of the first.
+        /// The maximum time between two attempts, as a multiple of the first interval.
         public static final int BACKOFF_MAX = 8;
 
         public Timeouts {

@@ -1,25 +1,28 @@
-/// Large messages: what does not fit into a frame travels in pieces, as far as the receiver has memory for it.
+/// The transfer of large messages. A message that does not fit into a frame is sent in pieces, when the receiver has
+/// memory for it.
 ///
 /// ```
 /// sender    Offered            Sent Sent Sent Sent    Sent ...               Sent
 /// receiver            Granted                  Granted Granted ...   Granted (all): complete
 /// ```
 ///
-/// Frames arrive in order, and all of them, except when a connection breaks. So one rule is enough against
-/// loss: after a pause without an answer, the sender repeats what was not acknowledged. Messages are opaque
-/// bytes here.
+/// Frames arrive in order and without loss, except when a connection breaks. One rule is therefore enough to handle
+/// loss: after a timeout without a reply, the sender resends everything that was not acknowledged. This package
+/// treats messages as opaque bytes.
 ///
 /// Invariants:
-/// - A receiver holds at most its room, however much is offered.
-/// - What arrives is byte for byte what was submitted, in the very process it was meant for.
-/// - As long as one piece has never been sent, the message surely was not delivered.
+///
+/// - A receiver never exceeds its memory limit, however much is offered.
+/// - A message arrives byte for byte as it was submitted, and only in the process that it was meant for.
+/// - As long as some piece has never been sent, the message has certainly not been delivered.
 /// - Every transfer ends in bounded time.
 ///
-/// A message is received at most once while the receiver remembers its end ([TransferLimits#endedMax]). Later
-/// it may be received twice, as one in a frame may: merges, requests that write and replies bear that.
+/// A message is received at most once while the receiver remembers the ended transfer ([TransferLimits#endedMax]).
+/// Later it may be received twice, like a message in a frame. Merges, write requests and replies all tolerate
+/// duplicates.
 ///
-/// Entry classes: [ChunkSender] and [ChunkReceiver], one of each per node. What is not here: the bytes of
-/// messages, and who decides that one is too large for a frame (`io.murmur.wire.LargeMessages`).
+/// Start with [ChunkSender] and [ChunkReceiver]. Each node has one of each. `io.murmur.wire.LargeMessages` encodes
+/// the messages that are too large for a frame, and passes them to these classes.
 @NullMarked
 package io.murmur.machine.transfer;
 

@@ -1,9 +1,10 @@
 package io.murmur.wire.message;
 
-/// Who may be told a message.
+/// The receivers to which a kind of message may be sent.
 public enum Audience {
     /// A node of the same cluster, whose identity the sender knows.
     MEMBER,
-    /// Whoever listens at an address: what is said before identities are known, or before there is a cluster.
+    /// Any process at an address. Used for messages that are sent before identities are known, or before there is a
+    /// cluster.
     ANYONE
 }

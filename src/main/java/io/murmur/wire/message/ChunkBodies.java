@@ -55,7 +55,7 @@ final class ChunkBodies {
         sent.piece().writeTo(out);
     }
 
-    /// The piece is not copied: it refers to the bytes of the frame.
+    /// Decodes a piece without copying it. The result refers to the bytes of the frame.
     static Sent readSent(BytesReader in) {
         return new Sent(readTransfer(in), Fields.readAmount(in), in.slice(in.count(in.remaining())));
     }

@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Encodes the clocks of many partitions. These contain few actors many times, so a table of actors comes first, and
-/// clocks refer to it. A partition written to by three nodes needs about 15 bytes instead of 60.
+/// Encodes the clocks of many partitions. The same few writers ([ActorId]s) occur in most clocks, so a table of
+/// writers comes first, and the clocks refer to it by index. A partition with three writers then needs about 15 bytes
+/// instead of 60.
 final class ClockList {
 
     private static final int KNOWN_BYTES_MIN = 3;
@@ -51,7 +52,7 @@ final class ClockList {
         return clocks;
     }
 
-    /// The same without Merkle roots.
+    /// Encodes the clocks without their Merkle roots and purge epochs.
     static void writeKnown(List<ReplicaClock> clocks, BytesWriter out) {
         ClockList list = begin(clocks.stream().map(ReplicaClock::clock), clocks.size(), out);
         for (ReplicaClock clock : clocks) {

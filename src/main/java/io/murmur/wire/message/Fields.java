@@ -44,7 +44,8 @@ final class Fields {
         return Key.ofOwned(in.bytes());
     }
 
-    /// Ends a message. Nothing stands for database 0, the only one that the first release knows.
+    /// Writes a database number, which must be the last field of its message. Database 0 is omitted, because the
+    /// first release knows no other.
     static void writeDatabase(int database, BytesWriter out) {
         if (database != 0) {
             out.u8(database);
@@ -115,7 +116,8 @@ final class Fields {
         return readFlags(in, 1) == 1;
     }
 
-    /// Accepts only the bits of `known`. An unknown flag would change the meaning of the message.
+    /// Reads a byte of flags, and rejects any bit outside `known`. An unknown flag would change the meaning of the
+    /// message.
     static int readFlags(BytesReader in, int known) {
         int flags = in.u8();
         if ((flags & ~known) != 0) {
@@ -124,7 +126,7 @@ final class Fields {
         return flags;
     }
 
-    /// A number or duration, limited to the range from 0 to [Integer#MAX_VALUE].
+    /// Writes a number or a duration, clamped to the range from 0 to [Integer#MAX_VALUE].
     static void writeAmount(long amount, BytesWriter out) {
         out.varint(Math.clamp(amount, 0, Integer.MAX_VALUE));
     }
@@ -133,7 +135,7 @@ final class Fields {
         return in.count(Integer.MAX_VALUE);
     }
 
-    /// An optional expiry.
+    /// Reads an expiry time, for a write whose flags say that it has one.
     static long readEnd(BytesReader in) {
         long end = in.i64();
         if (end < Lifetime.KEPT || end == Lifetime.PLAIN) {

@@ -20,7 +20,7 @@ import io.murmur.leaderless.value.StoredObject;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Encodes the messages of audits and scrub.
+/// Encodes the messages of audits (`murmur verify`) and of the scrub.
 final class InspectionBodies {
 
     private static final int KEY_BYTES_MIN = 10;

@@ -38,14 +38,15 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// All messages between nodes, each with its tag, its audience, and the functions that encode and decode it.
-/// Immutable and thread-safe.
+/// The table of all messages between nodes, each with its tag, its audience, and the functions that encode and decode
+/// it. Immutable and thread-safe.
 ///
-/// A new message needs a new constant with an unused tag; tags from 64 on belong to the membership. A node that
-/// does not know a tag refuses the frame.
+/// A new message needs a new constant with an unused tag. Tags from 64 on belong to the membership. A node that does
+/// not know a tag drops the frame, unless the message is optional (see [#isRequired]).
 ///
-/// What has no kind here cannot come from another node. So only the coordinators of a node have its replicas create
-/// events ([ReplicaRequest.CreateEvent]). Their tags, 1, 16 and 18, stay unused: older versions would read them.
+/// A message without a kind cannot come from another node. Only a node's own coordinators can therefore make its
+/// replicas create events ([ReplicaRequest.CreateEvent]). The tags 1, 16 and 18 must stay unused, because older
+/// versions would read them as those messages.
 public enum MessageKind {
     RECALL(2, MEMBER, ReplicaRequest.Recall.class, RequestBodies::writeRecall, RequestBodies::readRecall),
     MERGE(3, MEMBER, ReplicaRequest.Merge.class, RequestBodies::writeMerge, RequestBodies::readMerge),
@@ -187,7 +188,7 @@ public enum MessageKind {
         this.reader = reader;
     }
 
-    /// The kind of `message`. Only messages with a kind can be sent.
+    /// Returns the kind of `message`. Only messages with a kind can be sent.
     public static MessageKind of(Message message) {
         MessageKind kind = BY_TYPE.get(message.getClass());
         if (kind == null) {
@@ -196,12 +197,12 @@ public enum MessageKind {
         return kind;
     }
 
-    /// The kind with this tag, 0 to 255; null if it is unknown.
+    /// Returns the kind with this tag (0 to 255), or null if it is unknown.
     public static @Nullable MessageKind ofTag(int tag) {
         return BY_TAG.kinds[tag];
     }
 
-    /// The tag in frames, 1 to 255.
+    /// Returns the tag that identifies this kind in frames, 1 to 255.
     public int tag() {
         return tag;
     }
@@ -210,8 +211,8 @@ public enum MessageKind {
         return audience;
     }
 
-    /// Whether a node that does not know this kind must refuse the frame. It may ignore a message whose sender
-    /// can do without an answer.
+    /// Returns whether a node that does not know this kind must drop the whole frame. A message is optional if its
+    /// sender can do without a reply.
     public boolean isRequired() {
         return switch (this) {
             case MERGE_CHANGE,
@@ -254,7 +255,7 @@ public enum MessageKind {
         Map<Class<?>, MessageKind> kinds = new HashMap<>();
         for (MessageKind kind : values()) {
             MessageKind twin = kinds.put(kind.type, kind);
-            Invariant.check(twin == null, () -> kind + " and " + twin + " are one message");
+            Invariant.check(twin == null, () -> kind + " and " + twin + " have the same message class");
         }
         return Collections.unmodifiableMap(kinds);
     }

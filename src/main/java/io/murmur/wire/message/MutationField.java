@@ -15,23 +15,25 @@ import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Value;
 import org.jspecify.annotations.Nullable;
 
-/// What a write does and what its writer knew, inside of a message: flags that say what there is, and, after the
-/// fields of the message, what they say (`src/docs/formats.md`, "Fields of messages"). The message may use the flags 4
-/// and 8.
+/// Encodes the mutation of a write and the causal past of its writer within a message (`src/docs/formats.md`, "Fields
+/// of messages").
+///
+/// A byte of flags says which parts are present. The parts themselves follow after the other fields of the message.
+/// The flags 4 and 8 are free for the enclosing message.
 final class MutationField {
 
     private static final int HAS_VALUE = 1;
     private static final int HAS_CONTEXT = 2;
     private static final int HAS_END = 16;
 
-    /// Something is added. With [#HAS_END], which an increment has not, it is a change by the rules of another data
-    /// type.
+    /// The flag of an increment. An increment has no expiry, so together with [#HAS_END] this flag marks a change
+    /// to another data type instead.
     private static final int HAS_AMOUNT = 32;
 
     private static final int HAS_BEFORE = 64;
     private static final int HAS_TOTALS = 128;
 
-    /// All flags that this may set.
+    /// All flags that this class may set.
     static final int FLAGS = HAS_VALUE | HAS_CONTEXT | HAS_END | HAS_AMOUNT | HAS_BEFORE | HAS_TOTALS;
 
     private MutationField() {}
@@ -63,7 +65,7 @@ final class MutationField {
         }
     }
 
-    /// What was read.
+    /// A decoded mutation with its causal past.
     record Read(Mutation mutation, @Nullable CausalPast past) {}
 
     static Read read(int flags, BytesReader in) {

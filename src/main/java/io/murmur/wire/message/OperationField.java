@@ -18,10 +18,11 @@ final class OperationField {
     private static final int LIST = 3;
     private static final int COUNT = 4;
 
-    /// Precedes an operation whose sender wants a latency breakdown.
+    /// The tag that precedes an operation whose sender wants a latency breakdown.
     static final int DETAILED = 5;
 
-    /// Precedes an operation of a causal session, and is followed by the events that the session has seen.
+    /// The tag that precedes an operation of a causal session. It is followed by the events that the session has
+    /// seen.
     private static final int IN_SESSION = 6;
 
     private static final int CONFIRM = 7;

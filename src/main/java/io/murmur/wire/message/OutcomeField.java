@@ -23,7 +23,7 @@ final class OutcomeField {
     private static final int HAS_NUMBER = 2;
     private static final int HAS_TOTALS = 4;
 
-    /// Precedes the spans of an operation, which precede its outcome.
+    /// The tag that precedes the spans of an operation. The outcome follows after the spans.
     static final int DETAILED = 6;
 
     private OutcomeField() {}

@@ -25,7 +25,7 @@ import io.murmur.machine.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Encodes the messages of exchanges.
+/// Encodes the messages of anti-entropy, with which replicas compare their data and fetch missing writes.
 final class SyncBodies {
 
     private static final int SCOPE_SHARED = 1;

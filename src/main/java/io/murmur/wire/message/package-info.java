@@ -1,11 +1,14 @@
-/// The bodies of messages: which message has which tag, and what its bytes are (`src/docs/formats.md`, "Frames").
+/// The tags and the binary encoding of all messages between nodes (`src/docs/formats.md`, "Frames").
 ///
-/// Invariants: a tag is never given to another message, and a body never changes its bytes: what must change gets a
-/// new tag. Every body begins with a correlation. Nothing is allocated for a count or a length that the bytes at hand
-/// cannot hold; damaged bytes end in [io.murmur.bytes.MalformedBytes] and in no other way.
+/// Invariants:
 ///
-/// Entry class: [MessageKind], the table of all. What is not here: the frame around the bodies
-/// (`io.murmur.wire`).
+/// - A tag is never reused for another message, and the encoding of a body never changes. A changed message gets a
+///   new tag.
+/// - Every body begins with a correlation number.
+/// - A decoder allocates no memory for a count or a length that the remaining bytes cannot hold.
+/// - Corrupt bytes cause [io.murmur.bytes.MalformedBytes], and no other exception.
+///
+/// Start with [MessageKind], the table of all messages. `io.murmur.wire` encodes the frame around the bodies.
 @NullMarked
 package io.murmur.wire.message;
 

@@ -6,20 +6,21 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.machine.NodeId;
 
-/// The persistent phase of a data directory. Other nodes are told only what is durable.
+/// The persistent bootstrap phase of a data directory. A node reports a phase to other nodes only after it is
+/// durable.
 public sealed interface BootstrapPhase {
 
     /// The data directory is new.
     record Blank() implements BootstrapPhase {}
 
-    /// The data directory proposes a cluster. That also is its only vote.
+    /// The data directory has proposed a cluster. The proposal also counts as its only vote.
     record Proposed(Proposal proposal, ClusterTerms terms) implements BootstrapPhase {}
 
     /// The data directory has cast its only vote. It can join that cluster, and no other.
     record Voted(Proposal proposal, ClusterTerms terms) implements BootstrapPhase {}
 
-    /// A cluster exists in which another data directory has this node's name. So this data directory can neither join
-    /// it nor help to form another one.
+    /// A cluster exists in which another data directory has this node's name. This data directory can therefore
+    /// neither join that cluster nor help to form another one.
     ///
     /// @param missing the id of the data directory that the cluster expects
     record Barred(ClusterId cluster, NodeId missing) implements BootstrapPhase {}
@@ -58,7 +59,7 @@ public sealed interface BootstrapPhase {
             case Tags.VOTED -> new Voted(Proposal.readFrom(in), ClusterTerms.readFrom(in));
             case Tags.BARRED -> new Barred(ClusterId.readFrom(in), new NodeId(in.i64()));
             case Tags.MEMBER, Tags.MEMBER_LATER -> new Member(ClusterFormat.read(in));
-            default -> throw new MalformedBytes("standings of kind " + tag + " are not known to this version");
+            default -> throw new MalformedBytes("bootstrap phases of kind " + tag + " are not known to this version");
         };
     }
 
@@ -70,7 +71,8 @@ public sealed interface BootstrapPhase {
         static final int BARRED = 3;
         static final int MEMBER = 4;
 
-        /// After the first epoch. Versions that do not know epochs refuse it by name.
+        /// A member in an epoch after the first. The separate tag makes versions without epochs reject the record
+        /// with a clear error.
         static final int MEMBER_LATER = 5;
 
         private Tags() {}

@@ -6,17 +6,17 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.NodeId;
 import java.util.zip.CRC32C;
 
-/// What the file `formation` of a data directory holds (`src/docs/formats.md`, "Bootstrap record"). No file means
-/// [#blank].
+/// The content of the file `formation` in a data directory (`src/docs/formats.md`, "Bootstrap record"). A missing
+/// file is equivalent to [#blank].
 ///
-/// @param name the node's name when this was written
-/// @param node the data directory this belongs to, so that a file copied elsewhere is noticed
+/// @param name the node's name when the record was written
+/// @param node the id of the data directory, which reveals a file that was copied to another directory
 public record BootstrapRecord(String name, NodeId node, BootstrapPhase phase) {
 
     private static final byte[] MAGIC = {'M', 'U', 'R', 'M', 'U', 'R', 'F', 'O'};
     private static final int FORMAT = 1;
 
-    /// The record of a data directory that has none.
+    /// Returns the record for a data directory that has no file yet.
     public static BootstrapRecord blank(String name, NodeId node) {
         return new BootstrapRecord(name, node, new BootstrapPhase.Blank());
     }

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/// A [FormedCluster] as bytes (`src/docs/formats.md`, "Epochs"). What the first epoch has stands first, as every
-/// version reads it; later epochs have more behind it.
+/// Encodes and decodes a [FormedCluster] (`src/docs/formats.md`, "Epochs"). The fields of the first epoch come first,
+/// in a form that every version can read. Later epochs append more fields.
 
 final class ClusterFormat {
 

@@ -31,8 +31,10 @@ public record ClusterTerms(List<String> nodes, List<String> leftOut, int replica
     private static final int REPLICAS_MAX = 64;
     private static final int PARTITIONS_MAX = 16_384;
 
-    /// Throws `IllegalArgumentException` for invalid terms; the message contains the key, its value and what is
-    /// allowed.
+    /// Validates the terms.
+    ///
+    /// @throws IllegalArgumentException if they are invalid; the message contains the configuration key, its value
+    ///     and the allowed values
     public ClusterTerms {
         nodes = nodes.stream().sorted().toList();
         leftOut = leftOut.stream().sorted().toList();
@@ -83,36 +85,37 @@ public record ClusterTerms(List<String> nodes, List<String> leftOut, int replica
         return null;
     }
 
-    /// Whether a cluster of these terms has numbered databases from the beginning.
+    /// Returns whether a cluster with these terms has numbered databases from the beginning.
     public boolean hasDatabases() {
         return SettingsText.hasDatabases(settings);
     }
 
-    /// The names of the cluster's members, sorted.
+    /// Returns the names of the founding members, sorted.
     public List<String> members() {
         return nodes.stream().filter(name -> !leftOut.contains(name)).toList();
     }
 
-    /// The only node that may form the cluster: the one with the lowest name.
+    /// Returns the only node that may form the cluster, which is the node with the lowest name.
     public String proposer() {
         return members().getFirst();
     }
 
-    /// The receiver of a message for `name` while node ids are unknown: its position in [#nodes].
+    /// Returns a substitute id for the node `name`: its position in [#nodes]. Messages are addressed this way while
+    /// the real ids are unknown.
     public NodeId placeOf(String name) {
         int place = nodes.indexOf(name);
         Invariant.check(place >= 0, () -> name + " is not declared");
         return new NodeId(place);
     }
 
-    /// The name for a receiver from [#placeOf].
+    /// Returns the node name for a substitute id from [#placeOf].
     public String nameAt(NodeId place) {
         return nodes.get((int) place.bits());
     }
 
-    /// All differences to other terms as a sentence for operators; null if there are none.
+    /// Returns a message for operators that lists all differences to `other`, or null if there are none.
     ///
-    /// @param where the location of the other terms, as the end of a sentence: "on node b"
+    /// @param where the location of the other terms as the end of a sentence, such as "on node b"
     public @Nullable String differenceTo(ClusterTerms other, String where) {
         List<TermsDifference> found = TermsDifference.all(this, other);
         return found.isEmpty()

@@ -14,17 +14,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// A cluster in one epoch, as every member stores it. The bootstrap decides the first epoch, the stewards each later
-/// one.
+/// The configuration of a cluster in one epoch, as every member stores it. The bootstrap decides the first epoch, and
+/// the stewards decide each later one. Immutable.
 ///
-/// @param cluster its id
-/// @param terms the settings with which it was formed
-/// @param members its members, sorted by name; names and ids are unique
+/// @param cluster the cluster's id
+/// @param terms the settings with which the cluster was formed
+/// @param members the members, sorted by name; names and ids are unique
 /// @param partitionMap the replicas of each partition, and the number of the epoch
-/// @param rules N and the namespaces as they are now
-/// @param stewards who decides the next epoch
-/// @param lost former members whose data is gone; they may still have places in the partition map
-/// @param planning what operators want to change
+/// @param rules the current number of replicas and the current namespaces
+/// @param stewards the nodes that decide the next epoch
+/// @param lost former members whose data is gone; the partition map may still list them
+/// @param planning the changes that operators have drafted or committed
 public record FormedCluster(
         ClusterId cluster,
         ClusterTerms terms,
@@ -35,19 +35,19 @@ public record FormedCluster(
         List<Lost> lost,
         Planning planning) {
 
-    /// A member.
+    /// A member of the cluster.
     ///
-    /// @param address `host:port` for other nodes; if empty it is the one in `murmur.cluster.nodes`
-    /// @param isAddressFixed whether the address holds even if `murmur.cluster.nodes` has another one for this name
-    /// @param zone what may fail as a whole; empty if nothing is known of it
-    /// @param weight how much it should hold beside the others
+    /// @param address the `host:port` for other nodes; if empty, the address in `murmur.cluster.nodes` applies
+    /// @param isAddressFixed whether `address` applies even if `murmur.cluster.nodes` has another one for this name
+    /// @param zone the member's failure domain; empty if unknown
+    /// @param weight the member's share of the data, relative to the other members
     public record Member(
             String name, NodeId node, String address, boolean isAddressFixed, String zone, int weight, State state) {
 
-        /// The weight of a node for which nobody has set one.
+        /// The default weight of a member.
         public static final int USUAL_WEIGHT = 100;
 
-        /// A member of the first epoch.
+        /// Creates a member of the first epoch.
         public Member(String name, NodeId node) {
             this(name, node, "", false, "", USUAL_WEIGHT, State.ACTIVE);
         }
@@ -67,39 +67,40 @@ public record FormedCluster(
 
     /// Whether a member should have replicas.
     public enum State {
-        /// It was admitted, and no plan has given it any yet.
+        /// The member was admitted, but no plan has assigned replicas to it yet.
         WAITING,
         ACTIVE,
-        /// It gives them up, and then leaves the cluster.
+        /// The member hands over its replicas, and then leaves the cluster.
         LEAVING
     }
 
-    /// A node that never returns.
+    /// A node that an operator has declared permanently gone.
     ///
-    /// @param was how it was a member
-    /// @param heir the name of the node that gets its places; empty if all share them, or they are given away
+    /// @param was the node's last entry as a member
+    /// @param heir the name of the node that takes over its replicas; empty if all nodes share them, or if they have
+    ///     been reassigned
     public record Lost(Member was, String heir) {}
 
-    /// What all nodes must apply alike.
+    /// The replication settings, which must be the same on all nodes.
     ///
-    /// @param replicas N
-    /// @param settings of the namespaces, see [SettingsText]
+    /// @param replicas the number of replicas, N
+    /// @param settings the settings of the namespaces, see [SettingsText]
     public record Rules(int replicas, String settings) {
 
-        /// Whether there is a namespace of this name.
+        /// Returns whether a namespace of this name exists.
         public boolean has(String namespace) {
             return SettingsText.namesIn(settings).contains(namespace);
         }
 
-        /// The namespace that `next` adds, or stores in another way; null if there is none.
+        /// Returns the namespace that `next` adds or stores differently, or null if there is none.
         public @Nullable String storedDifferentlyBy(Rules next) {
             return SettingsText.firstStoredDifferently(settings, next.settings);
         }
     }
 
-    /// The nodes of which a majority decides the next epoch.
+    /// The nodes that decide the next epoch by majority.
     ///
-    /// @param mark random for each proposal of an epoch
+    /// @param mark a random number that identifies the proposal of this epoch
     /// @param recovery the number of the last recovery after which stewards were chosen; 0 if there was none
     public record Stewards(List<NodeId> nodes, long mark, long recovery) {
 
@@ -107,7 +108,7 @@ public record FormedCluster(
             nodes = List.copyOf(nodes);
         }
 
-        /// How many stewards so many nodes have: 3 or 5, or all of fewer than three.
+        /// Returns the number of stewards for a cluster of `nodes` nodes: 5 from five nodes on, otherwise at most 3.
         public static int countAmong(int nodes) {
             return nodes >= 5 ? 5 : Math.min(nodes, 3);
         }
@@ -120,7 +121,7 @@ public record FormedCluster(
         Invariant.check(flaw == null, () -> String.valueOf(flaw));
     }
 
-    /// A cluster as its bootstrap has left it.
+    /// Creates the first epoch of a cluster, as the bootstrap forms it.
     public FormedCluster(ClusterId cluster, ClusterTerms terms, List<Member> members, PartitionMap partitionMap) {
         this(
                 cluster,
@@ -154,7 +155,7 @@ public record FormedCluster(
         return ids.containsAll(partitionMap.nodes()) ? null : "every replica of a partition is a member of its cluster";
     }
 
-    /// A new cluster of `members`.
+    /// Returns a new cluster of `members`, with its initial partition map.
     public static FormedCluster first(ClusterId cluster, ClusterTerms terms, List<Member> members) {
         List<Member> sorted =
                 members.stream().sorted(Comparator.comparing(Member::name)).toList();
@@ -163,17 +164,17 @@ public record FormedCluster(
         return new FormedCluster(cluster, terms, sorted, partitionMap);
     }
 
-    /// The same epoch with other stewards.
+    /// Returns the same epoch with other stewards.
     public FormedCluster with(Stewards others) {
         return new FormedCluster(cluster, terms, members, partitionMap, rules, others, lost, planning);
     }
 
-    /// The one number for the age of members, placement and settings.
+    /// Returns the number of the epoch. It is the common version of the members, the placement and the settings.
     public long epoch() {
         return partitionMap.epoch();
     }
 
-    /// The member `name`; null if there is none.
+    /// Returns the member called `name`, or null if there is none.
     public @Nullable Member member(String name) {
         return members.stream()
                 .filter(member -> member.name().equals(name))
@@ -181,7 +182,7 @@ public record FormedCluster(
                 .orElse(null);
     }
 
-    /// The member `node`; null if there is none.
+    /// Returns the member with the id `node`, or null if there is none.
     public @Nullable Member member(NodeId node) {
         for (Member member : members) {
             if (member.node().equals(node)) {
@@ -191,44 +192,44 @@ public record FormedCluster(
         return null;
     }
 
-    /// The id of the member `name`; null if there is none.
+    /// Returns the id of the member called `name`, or null if there is none.
     public @Nullable NodeId idOf(String name) {
         Member member = member(name);
         return member == null ? null : member.node();
     }
 
-    /// The name of the member `node`; null if there is none.
+    /// Returns the name of the member `node`, or null if there is none.
     public @Nullable String nameOf(NodeId node) {
         Member member = member(node);
         return member == null ? null : member.name();
     }
 
-    /// The ids of all members, in the order of their names.
+    /// Returns the ids of all members, in the order of their names.
     public List<NodeId> nodes() {
         return members.stream().map(Member::node).toList();
     }
 
-    /// The ids of all lost nodes.
+    /// Returns the ids of all lost nodes.
     public Set<NodeId> lostNodes() {
         Set<NodeId> nodes = new TreeSet<>();
         lost.forEach(one -> nodes.add(one.was().node()));
         return nodes;
     }
 
-    /// The rules that a plan is about to put in force; null if none changes them.
+    /// Returns the rules that the running plan will activate, or null if no plan changes the rules.
     public @Nullable Rules nextRules() {
         Planning.Plan plan = planning.plan();
         return plan == null || plan.rules().equals(rules) ? null : plan.rules();
     }
 
-    /// The namespace that a plan is about to add, or to store in another way; null if there is none. The plan succeeds
-    /// only if that namespace has no keys.
+    /// Returns the namespace that the running plan will add or store differently, or null if there is none. The plan
+    /// succeeds only if that namespace has no keys.
     public @Nullable String reservedNamespace() {
         Rules next = nextRules();
         return next == null ? null : rules.storedDifferentlyBy(next);
     }
 
-    /// The binary form (`src/docs/formats.md`, "Epochs").
+    /// Returns the binary form (`src/docs/formats.md`, "Epochs").
     public byte[] encode() {
         BytesWriter out = new BytesWriter(4096);
         ClusterFormat.write(this, out);

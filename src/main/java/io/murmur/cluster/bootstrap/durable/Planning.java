@@ -7,11 +7,11 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What operators want to change in a cluster.
+/// The changes that operators have requested for a cluster with `murmur plan`.
 ///
-/// @param draft changes that are not committed yet
-/// @param plan what is being carried out; null if nothing is
-/// @param outcome a sentence on how the last plan has ended; empty if there was none
+/// @param draft the changes that are not committed yet
+/// @param plan the plan that is being executed; null if there is none
+/// @param outcome a message that says how the last plan ended; empty if there was none
 public record Planning(List<Change> draft, @Nullable Plan plan, String outcome) {
 
     public static final Planning NOTHING = new Planning(List.of(), null, "");
@@ -20,18 +20,18 @@ public record Planning(List<Change> draft, @Nullable Plan plan, String outcome) 
         draft = List.copyOf(draft);
     }
 
-    /// One thing to change.
+    /// One requested change.
     ///
-    /// @param name of the node or namespace; empty if it is about none
-    /// @param value what it gets, as the operator has said it; may be empty
-    /// @param rules as they are afterwards, if they change
+    /// @param name the node or namespace that changes; empty if the change concerns neither
+    /// @param value the new value, as the operator typed it; may be empty
+    /// @param rules the rules after the change; null if they stay the same
     public record Change(Kind kind, String name, String value, FormedCluster.@Nullable Rules rules) {
 
         public Change(Kind kind, String name, String value) {
             this(kind, name, value, null);
         }
 
-        /// As it is typed behind `murmur plan`.
+        /// Returns the change as it is typed after `murmur plan`.
         @Override
         public String toString() {
             String words = switch (kind) {
@@ -44,11 +44,11 @@ public record Planning(List<Change> draft, @Nullable Plan plan, String outcome) 
         }
     }
 
-    /// The kinds of changes. Their words are stored.
+    /// The kinds of changes. Their lowercase names are stored, so they must not be renamed.
     public enum Kind {
         JOIN,
         LEAVE,
-        /// A node is gone for good, and the others share its places.
+        /// A node is permanently gone, and the other nodes take over its replicas.
         LOSE,
         REPLACE,
         WEIGHT,
@@ -56,14 +56,14 @@ public record Planning(List<Change> draft, @Nullable Plan plan, String outcome) 
         ADDRESS,
         REPLICAS,
         NAMESPACE,
-        /// Nothing changes, except that all nodes get their share again.
+        /// Only rebalances the replicas, so that each node holds its share.
         BALANCE;
 
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /// Null if there is no such kind.
+        /// Returns the kind with this lowercase name, or null if there is none.
         public static @Nullable Kind of(String word) {
             return Stream.of(values())
                     .filter(kind -> kind.word().equals(word))
@@ -72,14 +72,14 @@ public record Planning(List<Change> draft, @Nullable Plan plan, String outcome) 
         }
     }
 
-    /// Committed changes.
+    /// A set of committed changes that the cluster is executing.
     ///
-    /// @param target where the replicas are in the end
-    /// @param rules in the end
-    /// @param awaited the members that still have to catch up before other rules hold
-    /// @param moves how many replicas have to be copied or dropped in all
-    /// @param begunMillis wall time of the commit
-    /// @param isPaused whether no further move begins
+    /// @param target the partition map at the end of the plan
+    /// @param rules the rules at the end of the plan
+    /// @param awaited the members that must still catch up before the new rules take effect
+    /// @param moves the total number of replicas to copy or drop
+    /// @param begunMillis the wall time of the commit
+    /// @param isPaused whether the plan is paused, so that no further move begins
     public record Plan(
             List<Change> changes,
             PartitionMap target,

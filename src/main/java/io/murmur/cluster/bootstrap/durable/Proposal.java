@@ -5,12 +5,12 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.machine.NodeId;
 
-/// A data directory's proposal to form a cluster. Each vote is for one proposal. So a vote for a data directory that
-/// was lost later does not count for another one.
+/// A data directory's proposal to form a cluster. Each vote names one proposal. If the proposer's data directory is
+/// lost, the votes for it therefore do not count for its successor.
 ///
-/// @param cluster id of the proposed cluster
-/// @param proposer name of the node that proposes it
-/// @param proposerId data directory of that node, which can propose only one cluster
+/// @param cluster the id of the proposed cluster
+/// @param proposer the name of the proposing node
+/// @param proposerId the id of that node's data directory, which can propose only one cluster
 public record Proposal(ClusterId cluster, String proposer, NodeId proposerId) {
 
     void writeTo(BytesWriter out) {

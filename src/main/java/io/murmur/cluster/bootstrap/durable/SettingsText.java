@@ -8,22 +8,22 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Parses the settings of namespaces as a cluster stores them ([ClusterTerms#settings]): `name{key=value,...}`,
-/// separated by spaces.
+/// Parses the settings of namespaces in the form in which a cluster stores them ([ClusterTerms#settings]): entries of
+/// the form `name{key=value,...}`, separated by spaces.
 ///
-/// Behind them [#WITH_DATABASES] stands for a cluster that has had numbered databases from the beginning. Its name
-/// is one that no namespace can have.
+/// The suffix [#WITH_DATABASES] marks a cluster that has had numbered databases from the beginning. It looks like an
+/// entry, but with a name that no namespace can have.
 public final class SettingsText {
 
-    /// Ends the text of all clusters that this version forms.
+    /// The suffix of the text in every cluster that this version forms.
     public static final String WITH_DATABASES = " :{databases=16}";
 
-    /// The key for the range of numbers that the Raft groups of a namespace have, if that is not its place in the text.
-    /// No configuration file has this key.
+    /// The key for the range of numbers of a namespace's Raft groups. It is present only if the range does not follow
+    /// from the namespace's position in the text. Configuration files do not have this key.
     public static final String GROUP_RANGE = "group-range";
 
-    /// Values of keys that are missing in a text. They never change, since clusters may have been formed before
-    /// these keys existed.
+    /// The default values of keys that are missing in a text. They must never change, because clusters may have been
+    /// formed before these keys existed.
     private static final SortedMap<String, String> LEFT_OUT = leftOut();
 
     private SettingsText() {}
@@ -38,8 +38,8 @@ public final class SettingsText {
         return values;
     }
 
-    /// The name in the configuration of a key in the text. The text keeps former names, since all nodes compare
-    /// it, also those of earlier versions.
+    /// Returns the configuration key for a key in the text. The text keeps the former names, because nodes of earlier
+    /// versions also compare it.
     private static String keyOf(String stored) {
         return switch (stored) {
             case "write-owners" -> "write-quorum";
@@ -52,8 +52,8 @@ public final class SettingsText {
         return text.endsWith(WITH_DATABASES);
     }
 
-    /// The namespaces in the order of the text. One that was added later stands behind the others: the partitions
-    /// of `raft` namespaces are numbered by it.
+    /// Returns the namespaces in the order of the text. A namespace that was added later comes last, because the
+    /// partitions of `raft` namespaces are numbered in this order.
     public static List<String> namesIn(String text) {
         return Stream.of(text.split(" ", -1))
                 .map(one -> one.substring(0, Math.max(0, one.indexOf('{'))))
@@ -61,8 +61,8 @@ public final class SettingsText {
                 .toList();
     }
 
-    /// The first namespace that `after` adds, or whose keys it stores in another way than `before`: with another
-    /// [kind][ReplicationProtocol#kind]. Null if there is none.
+    /// Returns the first namespace that `after` adds, or that has another [kind][ReplicationProtocol#kind] of storage
+    /// than in `before`. Returns null if there is none.
     static @Nullable String firstStoredDifferently(String before, String after) {
         var old = parse(before);
         var next = parse(after);
@@ -84,7 +84,7 @@ public final class SettingsText {
                 : protocol.kind(!"off".equals(values.get("together"))).toString();
     }
 
-    /// Values by namespace and key; empty if `text` has another format.
+    /// Returns the values by namespace and key, or an empty map if `text` has another format.
     public static SortedMap<String, SortedMap<String, String>> parse(String text) {
         SortedMap<String, SortedMap<String, String>> all = new TreeMap<>();
         int end = hasDatabases(text) ? text.length() - WITH_DATABASES.length() : text.length();

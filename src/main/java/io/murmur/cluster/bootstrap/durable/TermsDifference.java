@@ -8,9 +8,9 @@ import java.util.TreeSet;
 
 /// A configuration key in which two [ClusterTerms] differ.
 ///
-/// @param key its path
-/// @param here value in the first terms
-/// @param there value in the other terms
+/// @param key the full path of the key
+/// @param here the value in the first terms
+/// @param there the value in the other terms
 public record TermsDifference(String key, String here, String there) {
 
     /// Shown instead of a missing value.
@@ -19,7 +19,7 @@ public record TermsDifference(String key, String here, String there) {
     private static final String SET = "set";
     private static final int SHOWN_MAX = 60;
 
-    /// All differences.
+    /// Returns all differences between the two terms.
     static List<TermsDifference> all(ClusterTerms here, ClusterTerms there) {
         List<TermsDifference> found = new ArrayList<>();
         compare("murmur.cluster.nodes", here.nodes(), there.nodes(), found);
@@ -33,12 +33,12 @@ public record TermsDifference(String key, String here, String there) {
         return found;
     }
 
-    /// Differences between a configuration and the rules that are in force.
+    /// Returns the differences between a configuration and the cluster's current rules.
     public static List<TermsDifference> inSettings(ClusterTerms here, FormedCluster formed) {
         return inSettings(here, formed.rules(), formed.terms().partitions());
     }
 
-    /// Differences in the settings that a file cannot change after the cluster is formed.
+    /// Returns the differences in those settings that a configuration file cannot change after the cluster is formed.
     public static List<TermsDifference> inSettings(ClusterTerms here, ClusterTerms there) {
         return inSettings(here, new FormedCluster.Rules(there.replicas(), there.settings()), there.partitions());
     }
@@ -105,7 +105,7 @@ public record TermsDifference(String key, String here, String there) {
         return at;
     }
 
-    /// The part of `settings` around the position `at`.
+    /// Returns an excerpt of `settings` around the position `at`.
     private static String shown(String settings, int at) {
         int from = Math.max(0, at - SHOWN_MAX / 2);
         int to = Math.min(settings.length(), from + SHOWN_MAX);

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Encodes texts as length and UTF-8.
+/// Encodes strings as a length followed by UTF-8 bytes.
 public final class Texts {
 
     private Texts() {}

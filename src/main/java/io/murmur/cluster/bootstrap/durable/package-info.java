@@ -1,9 +1,14 @@
-/// What a node keeps of the bootstrap of its cluster: its standing, the proposal it voted for, the cluster it
-/// is in.
+/// The persistent state of a node's bootstrap: its phase, the proposal that it voted for, and the cluster that it
+/// belongs to.
 ///
-/// Bytes: `src/docs/formats.md`, "Bootstrap record". Invariants: a standing moves forward only (blank, voted or
-/// proposed, member; blank or proposed, barred, member); a data directory votes for one proposal in its life. Entry
-/// class: [BootstrapRecord]. What is not here: when a standing changes (`cluster.bootstrap`).
+/// Start with [BootstrapRecord]. The encoding is specified in `src/docs/formats.md`, "Bootstrap record". The package
+/// `cluster.bootstrap` decides when the phase changes.
+///
+/// Invariants:
+///
+/// - The phase only moves forward: from blank through voted or proposed to member, or from blank or proposed through
+///   barred to member.
+/// - A data directory votes for at most one proposal in its lifetime.
 @NullMarked
 package io.murmur.cluster.bootstrap.durable;
 

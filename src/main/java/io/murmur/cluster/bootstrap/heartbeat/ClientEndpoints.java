@@ -16,7 +16,9 @@ public record ClientEndpoints(String host, int redisPort, int httpPort) {
     private static final int HOST_MAX = 253;
     private static final int PORT_MAX = 65_535;
 
-    /// Throws `IllegalArgumentException` if clients could not use the addresses; the message says what is allowed.
+    /// Validates the addresses.
+    ///
+    /// @throws IllegalArgumentException if clients could not use them; the message says what is allowed
     public ClientEndpoints {
         String flaw = flaw(host, redisPort, httpPort);
         if (flaw != null) {
@@ -34,8 +36,8 @@ public record ClientEndpoints(String host, int redisPort, int httpPort) {
         return null;
     }
 
-    /// Redis clients receive hosts in text with several lines, so a host must not contain line breaks or similar
-    /// characters.
+    /// Returns whether a host may contain `character`. Redis clients receive hosts in multi-line text, so line breaks
+    /// and similar characters are not allowed.
     private static boolean mayBeInHosts(int character) {
         return character > ' ' && character < 0x7F;
     }

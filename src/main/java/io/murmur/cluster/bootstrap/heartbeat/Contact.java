@@ -4,18 +4,19 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 
-/// The state of the connection between the sender of a heartbeat and its receiver. All of it are hints, except
-/// `remembers`.
+/// The state of the connection between the sender of a heartbeat and its receiver. All fields except `remembers` are
+/// only hints.
 ///
-/// @param answer whether the receiver should reply at once, because the sender does not know its process yet
+/// @param answer whether the receiver should reply at once, because the sender does not know the receiver's process
+///     yet
 /// @param joined whether the sender has joined the Pekko cluster
-/// @param hears the boot number of the receiver's process if the sender has heard of it recently, else [#NOBODY]. It
-///     proves that messages arrive in both directions. Since boot numbers are random, it also proves that the
-///     heartbeat was sent after the receiver started
-/// @param remembers what the sender knows of the receiver's data directory
+/// @param hears the boot number of the receiver's process if the sender has recently received a heartbeat from it,
+///     and otherwise [#NOBODY]. It proves that messages arrive in both directions. Because boot numbers are random,
+///     it also proves that the heartbeat was sent after the receiver started
+/// @param remembers the progress of the receiver's data directory, as the sender remembers it
 public record Contact(boolean answer, boolean joined, long hears, PeerProgress remembers) {
 
-    /// No process has this boot number.
+    /// A boot number that no process has.
     public static final long NOBODY = 0;
 
     private static final int FLAG_ANSWER = 1;

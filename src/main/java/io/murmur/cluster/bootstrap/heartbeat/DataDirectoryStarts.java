@@ -5,8 +5,9 @@ import io.murmur.bytes.BytesWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The last starts of processes on a data directory within one incarnation, oldest first. They are the history of the
-/// data directory. Two copies of it have a common history up to the copy, and different starts afterwards. Immutable.
+/// The history of a data directory: the most recent process starts within one incarnation, oldest first. Two copies
+/// of a data directory share the history up to the moment of copying, and have different starts afterwards.
+/// Immutable.
 public record DataDirectoryStarts(List<Start> all) {
 
     /// An empty history.
@@ -14,24 +15,24 @@ public record DataDirectoryStarts(List<Start> all) {
 
     private static final int KEPT = 16;
 
-    /// A start.
+    /// One start of a process.
     ///
-    /// @param chain the progress when the process opened the data directory, as in [OwnProgress]
+    /// @param chain the directory's progress when the process opened it, as in [OwnProgress]
     public record Start(long boot, long chain) {}
 
     public DataDirectoryStarts {
         all = List.copyOf(all);
     }
 
-    /// The history with one more start.
+    /// Returns the history with `start` appended. The oldest start is dropped if the list is full.
     public DataDirectoryStarts with(Start start) {
         List<Start> longer = new ArrayList<>(all.subList(Math.max(0, all.size() - KEPT + 1), all.size()));
         longer.add(start);
         return new DataDirectoryStarts(longer);
     }
 
-    /// Whether the data directory lacks writes that the process `boot` made up to `synced`. If this returns true, it
-    /// is certain. Starts that are too old to be in the list are treated as part of the history.
+    /// Returns whether the data directory lacks writes that the process `boot` made up to the progress `synced`. A
+    /// result of true is certain. Starts that are too old to be in the list are assumed to be part of the history.
     boolean lack(long boot, long synced) {
         for (int i = all.size() - 1; i >= 0; i--) {
             if (all.get(i).boot() == boot) {
@@ -41,7 +42,7 @@ public record DataDirectoryStarts(List<Start> all) {
         return !all.isEmpty() && all.getFirst().chain() < synced;
     }
 
-    /// Whether the list contains the start `boot`.
+    /// Returns whether the history contains the start of the process `boot`.
     boolean has(long boot) {
         return all.stream().anyMatch(start -> start.boot() == boot);
     }

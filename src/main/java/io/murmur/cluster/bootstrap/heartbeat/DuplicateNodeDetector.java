@@ -2,46 +2,48 @@ package io.murmur.cluster.bootstrap.heartbeat;
 
 import io.murmur.machine.NodeId;
 
-/// Detects a second process with the identity of this node, running on a copy of its data directory. The later process
-/// has to stop. Immutable.
+/// Detects a second process that has this node's identity because it runs on a copy of the data directory. The later
+/// process has to stop. Immutable.
 ///
-/// Each process tells others at which address it runs. A node that expects it elsewhere forwards this to the expected
-/// address. If a process of the same node runs there, it answers the new one. Only an answer that contains the boot
-/// number of its receiver is a proof; clocks, silence and the order of messages are not.
+/// Each process announces its address to the other nodes. A node that expects the process at another address forwards
+/// the announcement to that address. If a process of the same node runs there, it replies to the announcer. Only a
+/// reply that contains its receiver's boot number proves a duplicate. Clocks, silence and the order of messages do
+/// not.
 ///
-/// @param self the address of this process, without starts
+/// @param self the announcement of this process, without the history of starts
 public record DuplicateNodeDetector(ObservedAddress self) {
 
-    /// What to do about an observed address.
+    /// The action to take for an announced address.
     public sealed interface Step {
         record Nothing() implements Step {}
 
         /// The process runs at the expected address.
         record Found() implements Step {}
 
-        /// Answer another process of this node.
+        /// Reply to another process of this node.
         record Tell(String address, ObservedAddress sighting) implements Step {}
 
-        /// Forward it to `address`, where the node is expected. The observed process is told so, too.
+        /// Forward the announcement to `address`, where the node is expected. The announcing process is also
+        /// notified.
         record HandOn(String address, ObservedAddress sighting) implements Step {}
 
-        /// Two processes have this identity, and this is the later one: stop.
+        /// Stop this process, because it is the later of two processes with the same identity.
         record Stop(ObservedAddress earlier) implements Step {}
 
         /// This node is expected at another address.
         record Misplaced(String expected) implements Step {}
     }
 
-    /// The reaction to the address of another node.
+    /// Returns the action for the announcement of another node.
     ///
-    /// @param expected address of that node in this node's configuration
+    /// @param expected the address of that node in this node's configuration
     public Step seen(ObservedAddress other, String expected) {
         return other.address().equals(expected) ? new Step.Nothing() : new Step.HandOn(expected, other);
     }
 
-    /// The reaction to an address of this node.
+    /// Returns the action for an announcement that carries this node's own id.
     ///
-    /// @param starts on this node's data directory, this one last
+    /// @param starts the starts on this node's data directory, ending with the start of this process
     public Step own(ObservedAddress other, DataDirectoryStarts starts) {
         if (other.boot() == self.boot()) {
             return other.address().equals(self.address()) ? new Step.Found() : new Step.Misplaced(other.address());
@@ -51,9 +53,11 @@ public record DuplicateNodeDetector(ObservedAddress self) {
         return new Step.Tell(other.address(), self.toDuplicate(other.boot(), starts));
     }
 
-    /// If the other process is in the history before this one's start, this data directory is the later copy. If no
-    /// process ever ran on either copy, their clocks decide. It is certain that one of them stops, though not which
-    /// one.
+    /// Returns whether this process is the later of the two, and so has to stop.
+    ///
+    /// If this data directory's history contains the other process, this directory is the later copy. If neither
+    /// history contains the other process, the start times decide. Exactly one of the processes stops, but with wrong
+    /// clocks it may be either.
     private boolean isLaterThan(ObservedAddress other, DataDirectoryStarts starts) {
         if (starts.has(other.boot()) || other.starts().has(self.boot())) {
             return starts.has(other.boot());

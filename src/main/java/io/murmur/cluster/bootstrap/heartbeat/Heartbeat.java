@@ -6,13 +6,13 @@ import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.machine.Message;
 
-/// The regular message by which a member tells another one who it is, and that it is alive.
+/// The periodic message with which a member tells another member its identity, and that it is alive.
 ///
-/// @param self name, data directory, incarnation and boot number of the sender
-/// @param epoch the last one of its cluster that it knows
-/// @param endpoints its addresses for clients
-/// @param dataDirectory progress of its data directory
-/// @param contact state of the connection to the receiver
+/// @param self the sender's name, data directory id, incarnation and boot number
+/// @param epoch the latest epoch that the sender knows
+/// @param endpoints the sender's addresses for clients
+/// @param dataDirectory the progress of the sender's data directory
+/// @param contact the state of the connection to the receiver
 public record Heartbeat(
         ClusterId cluster,
         Introduction self,

@@ -5,8 +5,8 @@ import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.machine.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/// Checks the identity of the sender of a heartbeat. It must belong to the same cluster, with a member's name and data
-/// directory, and no other process may use that data directory. Immutable.
+/// Checks the identity of a heartbeat's sender. The sender must belong to the same cluster, and have a member's name
+/// and data directory. No other process may use that data directory. Immutable.
 public final class HeartbeatCheck {
 
     private final Introduction self;
@@ -17,16 +17,17 @@ public final class HeartbeatCheck {
         this.formed = formed;
     }
 
-    /// What is known of the sender's data directory.
+    /// The last known process on the sender's data directory.
     ///
-    /// @param last identity in its last accepted heartbeat
-    /// @param connected whether that process was heard of recently
+    /// @param last the identity in the last accepted heartbeat
+    /// @param connected whether a heartbeat of that process arrived recently
     public record Known(Introduction last, boolean connected) {}
 
-    /// Checks `heartbeat`.
+    /// Checks `heartbeat`, and returns whether to accept it.
     ///
-    /// @param known state of its data directory; null if no process on it was accepted yet
-    /// @param remembered progress of that data directory, possibly stored by an earlier process of this node
+    /// @param known the last known process on the sender's data directory; null if none was accepted yet
+    /// @param remembered the known progress of that data directory, possibly stored by an earlier process of this
+    ///     node
     public HeartbeatVerdict judge(Heartbeat heartbeat, @Nullable Known known, PeerProgress remembered) {
         Introduction peer = heartbeat.self();
         NodeId expected = formed.idOf(peer.name());

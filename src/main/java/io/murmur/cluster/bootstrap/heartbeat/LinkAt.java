@@ -5,10 +5,10 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.bootstrap.durable.Texts;
 import io.murmur.machine.Message;
 
-/// A [LinkOffered] with the address of the sender's machine. A restarted pod has a new one, and name services may
-/// return the old one for half a minute.
+/// A [LinkOffered] that also has the IP address of the sender. A restarted pod has a new address, and DNS may return
+/// the old one for half a minute.
 ///
-/// @param address an IP address, not checked
+/// @param address an IP address; not validated
 /// @param port as in [LinkOffered]
 public record LinkAt(String address, int port) implements Message {
 
@@ -17,7 +17,7 @@ public record LinkAt(String address, int port) implements Message {
         new LinkOffered(port).writeTo(out);
     }
 
-    /// Decodes it.
+    /// Decodes the message.
     ///
     /// @throws io.murmur.bytes.MalformedBytes when the bytes are not valid
     public static LinkAt readFrom(BytesReader in) {

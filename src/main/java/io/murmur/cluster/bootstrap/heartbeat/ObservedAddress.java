@@ -6,25 +6,28 @@ import io.murmur.cluster.bootstrap.durable.Texts;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 
-/// Where a process is reached, in its own words: said with each [Heartbeat], handed on to the address at which others
-/// expect that node, and answered from there by whoever runs under the same identity.
+/// A process's announcement of its own address, which [DuplicateNodeDetector] evaluates.
 ///
-/// @param boot of the process
-/// @param address host and port, node to node
-/// @param startedMillis its wall clock when it started
-/// @param starts on its data directory; empty unless `met` is somebody
-/// @param met the boot of another process of the same node that it has heard of, else [Contact#NOBODY]. Since boots
-///     are random, whoever is met knows that both live: this was said after it had started itself
+/// The process sends it with each [Heartbeat]. A receiver that expects the node at another address forwards it there.
+/// If a process with the same identity runs at that address, it replies with its own announcement.
+///
+/// @param boot the boot number of the process
+/// @param address the node-to-node host and port
+/// @param startedMillis the wall time at which the process started
+/// @param starts the starts on the process's data directory; empty unless `met` is set
+/// @param met the boot number of another process of the same node to which this is a reply, or [Contact#NOBODY]. Boot
+///     numbers are random, so the reply was sent after that other process had started. This proves that both
+///     processes run at the same time
 public record ObservedAddress(
         NodeId node, long boot, String address, long startedMillis, DataDirectoryStarts starts, long met)
         implements Message {
 
-    /// The same, said to another process of the node.
+    /// Returns this announcement as a reply to `other`, another process of the same node.
     ObservedAddress toDuplicate(long other, DataDirectoryStarts all) {
         return new ObservedAddress(node, boot, address, startedMillis, all, other);
     }
 
-    /// The same process, expected elsewhere.
+    /// Returns this announcement with the address at which the process is expected.
     public ObservedAddress at(String expected) {
         return new ObservedAddress(node, boot, expected, startedMillis, starts, met);
     }
@@ -37,9 +40,9 @@ public record ObservedAddress(
         out.i64(met);
     }
 
-    /// Reads what [#writeTo] wrote.
+    /// Decodes an announcement.
     ///
-    /// @throws io.murmur.bytes.MalformedBytes when the bytes are not a sighting
+    /// @throws io.murmur.bytes.MalformedBytes when the bytes are not valid
     public static ObservedAddress readFrom(BytesReader in) {
         return new ObservedAddress(
                 new NodeId(in.i64()), in.i64(), Texts.read(in), in.i64(), DataDirectoryStarts.readFrom(in), in.i64());

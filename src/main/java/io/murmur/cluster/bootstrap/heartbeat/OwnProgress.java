@@ -4,18 +4,18 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 
-/// The state of the sender's data directory. Its progress counts the writes of all replication models that are surely
-/// on the disk. Within one incarnation that number never decreases.
+/// The state of the data directory of a heartbeat's sender. Its *progress* counts the writes of all replication
+/// models that are known to be on disk. Within one incarnation, the progress never decreases.
 ///
-/// @param starts history of the data directory in this incarnation, the current start last
-/// @param synced its current progress
-/// @param answers whether the node's replicas answer and acknowledge; false if the data directory lacks data, or no
-///     other node has confirmed the start yet
+/// @param starts the history of the data directory in this incarnation, ending with the current start
+/// @param synced the current progress
+/// @param answers whether the node's replicas serve reads and acknowledge writes; false if the data directory lacks
+///     data, or if no other node has confirmed the start yet
 public record OwnProgress(DataDirectoryStarts starts, long synced, boolean answers) {
 
     private static final int FLAG_ANSWERS = 1;
 
-    /// The same; `answers` becomes false unless the start of the node is confirmed.
+    /// Returns this state, with `answers` set to false unless the node's start is confirmed.
     public OwnProgress answeringIf(boolean isConfirmed) {
         return isConfirmed || !answers ? this : new OwnProgress(starts, synced, false);
     }

@@ -4,27 +4,29 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.bootstrap.message.Introduction;
 
-/// What one node remembers of the data directory of another: a witness of how far it had come. A data directory that
-/// was put back whole cannot tell by itself; those it talked to can.
+/// The progress of another node's data directory, as this node remembers it. A node cannot detect by itself that its
+/// whole data directory was restored from an old copy. Its peers can, because they remember a higher progress.
 ///
-/// @param incarnation of the data directory
-/// @param boot of the process that had come furthest
-/// @param synced how far it had come, as in [OwnProgress]
+/// @param incarnation the incarnation of the data directory
+/// @param boot the boot number of the process that reported the highest progress
+/// @param synced that progress, as in [OwnProgress]
 public record PeerProgress(long incarnation, long boot, long synced) {
 
-    /// Nothing is remembered.
+    /// The value for a node whose progress is unknown.
     public static final PeerProgress NOTHING = new PeerProgress(0, Contact.NOBODY, 0);
 
-    /// Whether `process` runs on a data directory that lacks what another process on it had synced: it was put back to
-    /// an older state, before this start or an earlier one, or `process` is an earlier one whose words come late. A
-    /// process that is told so of itself knows that the latter is not the case.
+    /// Returns whether the data directory of `process` lacks writes that another process had synced to it.
+    ///
+    /// There are two possible causes. The directory was restored to an older state, before this start or an earlier
+    /// one. Or `report` is a delayed message from an earlier process. A running process that checks its own state can
+    /// rule out the second cause.
     public boolean contradicts(Introduction process, OwnProgress report) {
         return incarnation == process.incarnation()
                 && boot != process.boot()
                 && report.starts().lack(boot, synced);
     }
 
-    /// What is remembered after `process` has spoken; not to be asked if this contradicts it.
+    /// Returns the progress to remember after `report`. Must not be called if [#contradicts] is true for the report.
     public PeerProgress after(Introduction process, OwnProgress report) {
         boolean same = incarnation == process.incarnation() && boot == process.boot();
         return same && synced >= report.synced()
@@ -36,7 +38,7 @@ public record PeerProgress(long incarnation, long boot, long synced) {
         out.i64(incarnation).i64(boot).varint(synced);
     }
 
-    /// Reads what [#writeTo] wrote.
+    /// Decodes the progress.
     ///
     /// @throws io.murmur.bytes.MalformedBytes when the bytes end too early
     public static PeerProgress readFrom(BytesReader in) {

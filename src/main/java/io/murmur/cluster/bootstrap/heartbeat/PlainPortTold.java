@@ -4,11 +4,11 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.Message;
 
-/// Sent before each [Heartbeat]: the port on which the sender serves clients as a single Redis server. Earlier releases
-/// neither send nor read it.
+/// Announces the port on which the sender serves clients like a single Redis server. It is sent before each
+/// [Heartbeat]. Earlier releases neither send nor read it.
 ///
-/// @param port at the host of its [ClientEndpoints]; 0 if it has none
-/// @param isServing whether clients should be sent to it: it is ready, not stopping, and not cut off
+/// @param port the port on the host of the sender's [ClientEndpoints]; 0 if the sender has no plain port
+/// @param isServing whether clients should be directed to the sender: it is ready, not stopping, and not cut off
 /// @param hasSentinelClients whether a client has asked any node for the Sentinel master, as far as the sender knows
 public record PlainPortTold(int port, boolean isServing, boolean hasSentinelClients) implements Message {
 
@@ -19,7 +19,7 @@ public record PlainPortTold(int port, boolean isServing, boolean hasSentinelClie
         out.u16(port).u8((isServing ? SERVING : 0) | (hasSentinelClients ? SENTINEL_CLIENTS : 0));
     }
 
-    /// Decodes it. Unknown flags are ignored.
+    /// Decodes the message. Unknown flags are ignored.
     ///
     /// @throws io.murmur.bytes.MalformedBytes when the bytes are not valid
     public static PlainPortTold readFrom(BytesReader in) {

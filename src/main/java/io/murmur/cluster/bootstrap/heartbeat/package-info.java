@@ -1,6 +1,7 @@
-/// The check of identity between nodes of a formed cluster, at each heartbeat.
+/// The heartbeats between the members of a cluster, and the check of the sender's identity at each heartbeat.
 ///
-/// Entry class: [HeartbeatCheck]. What is not here: when heartbeats are said, and what is remembered of them.
+/// Start with [HeartbeatCheck]. The package `cluster.membership` decides when heartbeats are sent, and keeps the
+/// state that they report.
 @NullMarked
 package io.murmur.cluster.bootstrap.heartbeat;
 

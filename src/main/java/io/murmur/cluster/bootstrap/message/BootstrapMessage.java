@@ -8,21 +8,24 @@ import io.murmur.cluster.bootstrap.durable.ClusterTerms;
 import io.murmur.cluster.bootstrap.durable.Texts;
 import io.murmur.machine.Message;
 
-/// The dialogue of bootstrap. Nodes are addressed by their declared names, since nobody knows the ids yet: a
-/// question goes to the address configured for [Question#to], an answer to [Question#replyTo]. Bytes:
+/// The request and the reply of the bootstrap protocol.
+///
+/// Nodes are addressed by their configured names, because their ids are not known yet. A request goes to the address
+/// that is configured for [Question#to], and the reply goes to [Question#replyTo]. The encoding is specified in
 /// `src/docs/formats.md`, "Bootstrap messages".
 public sealed interface BootstrapMessage extends Message {
 
-    /// Who are you, and how far have you come?
+    /// Asks a node for its identity and its bootstrap phase.
     ///
-    /// @param to the name the sender wants to reach; an address may lead to somebody else
-    /// @param round drawn at random by the sender; the answer repeats it
-    /// @param news whether the sender has something to tell: ask back now, not at your next round
-    /// @param replyTo "host:port" of the sender's node-to-node address: who is asked need not know the sender
+    /// @param to the name of the intended receiver; a wrong address may lead to another node
+    /// @param round a random number of the sender, which the reply echoes
+    /// @param news whether the sender's state has changed, so that the receiver should poll it at once and not in its
+    ///     next round
+    /// @param replyTo the sender's node-to-node "host:port", because the receiver may not know the sender
     record Question(String to, Introduction from, long round, boolean news, String replyTo)
             implements BootstrapMessage {
 
-        /// Longer than any host name with a port.
+        /// The maximum length of `replyTo`. It exceeds the length of any host name with a port.
         private static final int REPLY_TO_MAX = 300;
 
         public void writeTo(BytesWriter out) {
@@ -32,9 +35,9 @@ public sealed interface BootstrapMessage extends Message {
             Texts.write(out, replyTo);
         }
 
-        /// Reads what [#writeTo] wrote.
+        /// Decodes a request.
         ///
-        /// @throws MalformedBytes when the bytes are not a question
+        /// @throws MalformedBytes when the bytes are not a request
         public static Question readFrom(BytesReader in) {
             long round = in.i64();
             Introduction from = Introduction.readFrom(in);
@@ -45,17 +48,17 @@ public sealed interface BootstrapMessage extends Message {
                 throw new MalformedBytes("a question has the flag " + news + " and " + replyTo.length()
                         + " characters of where to answer; it must be 0 or 1, and 1 to " + REPLY_TO_MAX);
             } else if (replyTo.chars().anyMatch(Character::isISOControl)) {
-                // It is shown in the log, where a line must not end in it.
+                // The address is logged, so it must not contain line breaks.
                 throw new MalformedBytes("a question has control characters in where to answer");
             }
             return new Question(to, from, round, news == 1, replyTo);
         }
     }
 
-    /// This is who I am, what I am configured for, and how far I have durably come.
+    /// The reply, with the sender's identity, its configuration and its durable phase.
     ///
-    /// @param asked [Question#to], whoever answers
-    /// @param round [Question#round]
+    /// @param asked the request's [Question#to], even if the sender has another name
+    /// @param round the request's [Question#round]
     record Answer(String asked, Introduction from, ClusterTerms terms, BootstrapPhase phase, long round)
             implements BootstrapMessage {
 
@@ -66,9 +69,9 @@ public sealed interface BootstrapMessage extends Message {
             phase.writeTo(out);
         }
 
-        /// Reads what [#writeTo] wrote.
+        /// Decodes a reply.
         ///
-        /// @throws MalformedBytes when the bytes are not an answer
+        /// @throws MalformedBytes when the bytes are not a reply
         public static Answer readFrom(BytesReader in) {
             long round = in.i64();
             Introduction from = Introduction.readFrom(in);

@@ -5,7 +5,7 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.Message;
 import io.murmur.machine.Value;
 
-/// A message about the epochs of a cluster, as `consensus.steward` has encoded it.
+/// Carries a message about the epochs of a cluster. The package `consensus.steward` encodes and decodes the content.
 public record EpochFrame(Value content) implements Message {
 
     public void writeTo(BytesWriter out) {

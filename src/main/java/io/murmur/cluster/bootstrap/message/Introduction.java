@@ -5,12 +5,12 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.bootstrap.durable.Texts;
 import io.murmur.machine.NodeId;
 
-/// The identity of a process.
+/// The identity of a node's process.
 ///
-/// @param name as configured (`murmur.node.name`)
-/// @param node id of its data directory
-/// @param incarnation as in `leaderless.version.ActorId`
-/// @param boot random for each start of the process
+/// @param name the configured name (`murmur.node.name`)
+/// @param node the id of the data directory
+/// @param incarnation the incarnation of the data directory, as in `leaderless.version.ActorId`
+/// @param boot the *boot number*, which is chosen at random at each start of the process
 public record Introduction(String name, NodeId node, long incarnation, long boot) {
 
     public void writeTo(BytesWriter out) {
@@ -18,7 +18,7 @@ public record Introduction(String name, NodeId node, long incarnation, long boot
         out.i64(node.bits()).i64(incarnation).i64(boot);
     }
 
-    /// Decodes it.
+    /// Decodes an identity.
     ///
     /// @throws io.murmur.bytes.MalformedBytes when the bytes end too early
     public static Introduction readFrom(BytesReader in) {

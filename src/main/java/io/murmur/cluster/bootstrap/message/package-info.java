@@ -1,8 +1,8 @@
-/// The messages between nodes that have no cluster yet: a question and an answer, with their encoding. Entry:
+/// The messages between nodes that have no cluster yet: a request and a reply, with their encoding. Start with
 /// [BootstrapMessage].
 ///
-/// Invariant: a question proves nothing, since it may be days old. An answer repeats the random number of its
-/// question, so it was sent after that number was drawn.
+/// A request proves nothing about its sender's current state, because it may be days old. A reply echoes the random
+/// number of its request, which proves that the reply was sent after that number was chosen.
 @NullMarked
 package io.murmur.cluster.bootstrap.message;
 

@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The data directories that were left when an operator declared all others lost. Immutable.
+/// The result of `murmur recover`: the data directories that remained when an operator declared all others lost.
+/// Immutable.
 ///
-/// @param number counts the recoveries of a cluster; 0 if there was none
-/// @param mark random, to distinguish declarations of two operators at the same time
+/// @param number the sequence number of this recovery in the cluster; 0 if there was none
+/// @param mark a random number that distinguishes concurrent recoveries by two operators
 /// @param named the remaining nodes, each with the incarnation of its data directory
-/// @param seated nodes that have since joined with a new data directory in place of a lost one, each with its first
+/// @param seated the nodes that have since replaced a lost data directory with a new one, each with its first
 ///     incarnation
 public record Recovery(
         ClusterId cluster, long number, long mark, SortedMap<NodeId, Long> named, SortedMap<NodeId, Long> seated)
@@ -26,7 +27,7 @@ public record Recovery(
         seated = Collections.unmodifiableSortedMap(new TreeMap<>(seated));
     }
 
-    /// No data directory of `cluster` was ever declared lost.
+    /// Returns the value for a cluster that has had no recovery.
     public static Recovery none(ClusterId cluster) {
         return new Recovery(cluster, 0, 0, new TreeMap<>(), new TreeMap<>());
     }
@@ -39,34 +40,36 @@ public record Recovery(
         return number == other.number && mark == other.mark;
     }
 
-    /// Whether it replaces `other`.
+    /// Returns whether this recovery supersedes `other`.
     boolean isAfter(Recovery other) {
         return number > other.number || (number == other.number && mark > other.mark);
     }
 
-    /// Whether the data directory `incarnation` of `node` remained, or has replaced a lost one.
+    /// Returns whether this incarnation of `node` remained, or has replaced a lost data directory.
     public boolean has(NodeId node, long incarnation) {
         return Long.valueOf(incarnation).equals(named.get(node))
                 || Long.valueOf(incarnation).equals(seated.get(node));
     }
 
-    /// Whether the data directory of `node` was declared lost and has not been replaced.
+    /// Returns whether the data directory of `node` was declared lost and has not been replaced.
     public boolean isVacant(NodeId node) {
         return !isNone() && !named.containsKey(node) && !seated.containsKey(node);
     }
 
-    /// Whether it lets a data directory be filled from the named nodes alone. It does not for one that lost data after
-    /// its node had taken part: other nodes may have acknowledged writes since.
+    /// Returns whether this recovery allows the data directory to be filled from the remaining nodes alone. That is
+    /// not allowed if the node lost data after it had taken part in the recovery, because other nodes may have
+    /// acknowledged writes since.
     public boolean fills(NodeId node, long incarnation) {
         return has(node, incarnation) || isVacant(node);
     }
 
-    /// Whether the data directories of all `nodes` but `self` were declared lost and have not been replaced.
+    /// Returns whether the data directories of all `nodes` except `self` were declared lost and have not been
+    /// replaced.
     public boolean leavesOnly(NodeId self, List<NodeId> nodes) {
         return nodes.stream().allMatch(node -> node.equals(self) || isVacant(node));
     }
 
-    /// The same with a new data directory for `node`.
+    /// Returns this recovery with a replacement data directory for `node`.
     public Recovery with(NodeId node, long incarnation) {
         SortedMap<NodeId, Long> all = new TreeMap<>(seated);
         all.put(node, incarnation);
@@ -85,7 +88,7 @@ public record Recovery(
         dataDirectories.forEach((node, incarnation) -> out.i64(node.bits()).i64(incarnation));
     }
 
-    /// Decodes it.
+    /// Decodes a recovery.
     ///
     /// @throws io.murmur.bytes.MalformedBytes when the bytes are not a recovery
     public static Recovery readFrom(BytesReader in) {

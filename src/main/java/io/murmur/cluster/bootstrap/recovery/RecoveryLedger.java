@@ -5,22 +5,22 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.TreeMap;
 
-/// Knows the last recovery, and which data directories of other nodes know it, too. Mutable; not thread-safe.
+/// Tracks the latest [Recovery], and which data directories of other nodes know it. Mutable, and not thread-safe.
 ///
-/// A data directory belongs to the cluster if the recovery names it, or if it knows the recovery: then it is a later
-/// incarnation of a named one, or has replaced a lost one. A data directory that was declared lost does not know the
-/// recovery. It is told, and finds that it is not named.
+/// A data directory belongs to the cluster if the recovery names it. It also belongs if it knows the recovery,
+/// because then it is a later incarnation of a named directory, or has replaced a lost one. A data directory that was
+/// declared lost does not know the recovery. When it receives the recovery, it finds that it is not named.
 ///
-/// It may come back as one that lost data, as every old backup does: an operator has started it with `--accept-loss`.
-/// Then it has a new incarnation, and drops what the others have seen deleted before it answers. So it adopts the
+/// An operator can bring such a directory back with `--accept-loss`, like any old backup. It then has a new
+/// incarnation, and drops the keys that the other nodes have deleted before it serves. It can therefore adopt the
 /// recovery.
 public final class RecoveryLedger {
 
-    /// The consequence of another node's message.
+    /// The action to take after another node has sent its recovery.
     public sealed interface Finding {
         record Nothing() implements Finding {}
 
-        /// A newer recovery, to be stored and then adopted with [#keep].
+        /// The recovery is newer than the known one. The caller must store it, and then adopt it with [#keep].
         record News(Recovery recovery) implements Finding {}
 
         /// This node's data directory was declared lost.
@@ -34,6 +34,8 @@ public final class RecoveryLedger {
     private final TreeMap<NodeId, Long> holders = new TreeMap<>();
     private Recovery known;
 
+    /// Creates a ledger.
+    ///
     /// @param known the recovery stored in this node's data directory
     public RecoveryLedger(NodeId self, long incarnation, Recovery known, Safeguards safeguards) {
         this.self = self;
@@ -46,9 +48,10 @@ public final class RecoveryLedger {
         return known;
     }
 
-    /// The data directory `theirs` of `from` has sent the recovery that it knows.
+    /// Handles the recovery that the node `from` has sent.
     ///
-    /// @param isRebuilding whether this node's data directory lost data, and is being filled by the others
+    /// @param theirs the incarnation of the sender's data directory
+    /// @param isRebuilding whether this node's data directory lost data, and is being filled by the other nodes
     public Finding hear(NodeId from, long theirs, Recovery told, boolean isRebuilding) {
         if (!told.cluster().equals(known.cluster())) {
             return new Finding.Nothing();
@@ -76,7 +79,8 @@ public final class RecoveryLedger {
         known = recovery;
     }
 
-    /// Whether the data directory `theirs` of `node` is accepted: it is not if it was declared lost.
+    /// Returns whether the incarnation `theirs` of `node` is accepted. A data directory that was declared lost is
+    /// not.
     public boolean admits(NodeId node, long theirs) {
         return known.isNone()
                 || known.has(node, theirs)
@@ -84,7 +88,8 @@ public final class RecoveryLedger {
                 || !safeguards.has(Safeguard.REFUSE_DECLARED_LOST);
     }
 
-    /// Whether the data directory `theirs` of `node` runs a version that supports recoveries.
+    /// Returns whether the incarnation `theirs` of `node` has sent a recovery message, and so runs a version that
+    /// supports recoveries.
     public boolean hasHeard(NodeId node, long theirs) {
         return Long.valueOf(theirs).equals(heard.get(node));
     }

@@ -1,10 +1,12 @@
-/// Going on with the data directories that are left when more were lost than the others can make up for.
+/// Disaster recovery: continuing with the remaining data directories after more were lost than replication can
+/// compensate.
 ///
-/// An operator names the nodes there are: the [Recovery] says so, and that all other data directories are gone for
-/// good. It is kept by every data directory that goes on, and told with each heartbeat. So a disk that turns up later
-/// is refused by all, also after all have restarted, and stops when it is told. Started with `--accept-loss`, as every
-/// backup is, it is filled by the others instead. Entry class: [RecoveryLedger]. What is not here: how the nodes that
-/// are named give each other what they hold (`leaderless.antientropy`).
+/// An operator names the remaining nodes. The [Recovery] records them, and declares all other data directories
+/// permanently lost. Every remaining node stores the recovery and sends it with each heartbeat. If a lost disk turns
+/// up later, all nodes therefore reject it, even after restarts, and its node stops when it receives the recovery. If
+/// that node is started with `--accept-loss`, like any backup, the other nodes fill it instead.
+///
+/// Start with [RecoveryLedger]. The remaining nodes exchange their data in `leaderless.antientropy`.
 @NullMarked
 package io.murmur.cluster.bootstrap.recovery;
 

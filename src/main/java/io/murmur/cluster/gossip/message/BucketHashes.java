@@ -5,13 +5,14 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import java.util.Arrays;
 
-/// Hashes of 32 bits for all buckets, or none. The number of buckets is a power of two. Immutable.
+/// The 32-bit hashes of all buckets of a gossip table, or [#NONE]. The number of buckets is a power of two.
+/// Immutable.
 public final class BucketHashes {
 
-    /// Maximum number of buckets.
+    /// The maximum number of buckets.
     public static final int BUCKETS_MAX = 1_024;
 
-    /// No hashes.
+    /// The value for a message without bucket hashes.
     public static final BucketHashes NONE = new BucketHashes(new int[0]);
 
     private final int[] hashes;
@@ -20,7 +21,7 @@ public final class BucketHashes {
         this.hashes = hashes;
     }
 
-    /// Shortens hashes of 64 bits. Their number must be a power of two.
+    /// Shortens 64-bit hashes to 32 bits. Their number must be a power of two.
     public static BucketHashes of(long[] wide) {
         int[] hashes = new int[wide.length];
         for (int bucket = 0; bucket < wide.length; bucket++) {
@@ -29,12 +30,12 @@ public final class BucketHashes {
         return new BucketHashes(hashes);
     }
 
-    /// Number of buckets.
+    /// Returns the number of buckets.
     public int count() {
         return hashes.length;
     }
 
-    /// Whether the hashes of `bucket` are equal.
+    /// Returns whether both sides have the same hash for `bucket`.
     public boolean agreesWith(BucketHashes other, int bucket) {
         return hashes[bucket] == other.hashes[bucket];
     }

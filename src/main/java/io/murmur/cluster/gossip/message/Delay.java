@@ -6,7 +6,7 @@ import io.murmur.machine.NodeId;
 
 /// The round trip time to another node.
 ///
-/// @param micros smoothed; includes the time in the queues of both nodes
+/// @param micros the smoothed time, which includes the time in the queues of both nodes
 public record Delay(NodeId to, long micros) {
 
     static final int BYTES_MAX = 17;

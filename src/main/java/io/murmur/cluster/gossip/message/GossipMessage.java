@@ -9,24 +9,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/// The messages of a gossip exchange. The node that opens it with a summary chooses the `correlation` of all its
-/// messages.
+/// The messages of a gossip exchange. The node that opens the exchange with a summary chooses the `correlation`,
+/// which all messages of the exchange carry.
 public sealed interface GossipMessage extends Message {
 
-    /// Identifies the exchange.
+    /// Returns the number that identifies the exchange.
     long correlation();
 
     /// Describes all reports that the sender knows.
     ///
-    /// @param hash of all reports, including `fresh`
-    /// @param buckets hashes of buckets in an answer; [BucketHashes#NONE] in the first message
+    /// @param hash the hash of all reports, including `fresh`
+    /// @param buckets the bucket hashes in a reply; [BucketHashes#NONE] in the first message
     /// @param fresh recent reports that the receiver probably lacks
     record Summary(long correlation, long hash, BucketHashes buckets, List<AgedReport> fresh) implements GossipMessage {
         public Summary {
             fresh = List.copyOf(fresh);
         }
 
-        /// Whether this message opens an exchange.
+        /// Returns whether this message opens an exchange.
         public boolean isOpening() {
             return buckets.count() == 0;
         }
@@ -37,7 +37,7 @@ public sealed interface GossipMessage extends Message {
             fresh.forEach(report -> report.writeTo(out));
         }
 
-        /// Decodes it.
+        /// Decodes a summary.
         ///
         /// @throws MalformedBytes when the bytes are not a summary
         public static Summary readFrom(BytesReader in) {
@@ -51,8 +51,8 @@ public sealed interface GossipMessage extends Message {
 
     /// Lists the versions of all reports in some buckets.
     ///
-    /// @param count number of buckets, a power of two
-    /// @param buckets the listed buckets, sorted
+    /// @param count the total number of buckets, a power of two
+    /// @param buckets the indexes of the listed buckets, sorted
     record Digest(long correlation, int count, List<Integer> buckets, List<ReportVersion> headings)
             implements GossipMessage {
         public Digest {
@@ -67,7 +67,7 @@ public sealed interface GossipMessage extends Message {
             headings.forEach(heading -> heading.writeTo(out));
         }
 
-        /// Decodes it.
+        /// Decodes a digest.
         ///
         /// @throws MalformedBytes when the bytes are not a digest
         public static Digest readFrom(BytesReader in) {
@@ -98,7 +98,7 @@ public sealed interface GossipMessage extends Message {
             wanted.forEach(node -> out.i64(node.bits()));
         }
 
-        /// Decodes it.
+        /// Decodes a delta.
         ///
         /// @throws MalformedBytes when the bytes are not a delta
         public static Delta readFrom(BytesReader in) {

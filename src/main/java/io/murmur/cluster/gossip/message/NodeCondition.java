@@ -4,14 +4,14 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 
-/// How one node is doing, by its own account. None of it is negative.
+/// The load and state of one node, as the node itself reports them. No value except the digest is negative.
 ///
-/// @param partitionMapEpoch the latest it has heard of
-/// @param settingsVersion of its cluster's settings
-/// @param clocksDigest of what its replicas have applied: equal for equal clocks
-/// @param operationsPerSecond of its clients, lately
-/// @param waiting operations of its clients under way
-/// @param freeDiskBytes of the file system of its data directory
+/// @param partitionMapEpoch the latest epoch that the node knows
+/// @param settingsVersion the version of the cluster's settings on the node
+/// @param clocksDigest a digest of the partition clocks of the node's replicas; equal for equal clocks
+/// @param operationsPerSecond the recent rate of client operations
+/// @param waiting the number of client operations in flight
+/// @param freeDiskBytes the free space in the file system of the data directory
 public record NodeCondition(
         long partitionMapEpoch,
         long settingsVersion,
@@ -27,25 +27,25 @@ public record NodeCondition(
     private static final int WAITING_STEP = 4;
     private static final long DISK_STEP = 64 << 20;
 
-    /// This condition, but what has hardly moved since `before` as it was: else every report is news, and an idle
-    /// cluster never stops talking.
+    /// Returns this condition, with the values of `before` wherever they have hardly changed. Otherwise every round
+    /// would cause a new report, even in an idle cluster.
     public NodeCondition steadiedBy(NodeCondition before) {
         return new NodeCondition(
                 partitionMapEpoch,
                 settingsVersion,
                 clocksDigest,
                 steady(before.operationsPerSecond, operationsPerSecond, OPERATIONS_STEP),
-                // Others make way for clients: they have to know when there are none.
+                // Other nodes give priority to client operations, so they must learn when there are none.
                 waiting == 0 ? 0 : steady(before.waiting, waiting, WAITING_STEP),
                 steady(before.freeDiskBytes, freeDiskBytes, DISK_STEP));
     }
 
-    /// Whether others should not wait for the difference.
+    /// Returns whether the change since `before` must be reported without the usual pause.
     public boolean isUrgentAfter(NodeCondition before) {
         return partitionMapEpoch != before.partitionMapEpoch || settingsVersion != before.settingsVersion;
     }
 
-    /// `before`, as long as the value is within an eighth of it, or within `step`.
+    /// Returns `before` if `now` differs from it by at most an eighth or at most `step`, and otherwise `now`.
     static long steady(long before, long now, long step) {
         return Math.abs(now - before) <= Math.max(step, before / 8) ? before : now;
     }

@@ -7,13 +7,14 @@ import io.murmur.machine.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a node last said of itself. Only that node makes such; one version of it is one report.
+/// A node's gossip report about itself. Only that node creates its reports, and a version identifies exactly one
+/// report.
 ///
-/// @param origin whom it is about, and who made it
-/// @param delays the node sees to others, by node ascending, at most [#DELAYS_MAX]
+/// @param origin the node that created the report, and that it is about
+/// @param delays the node's round trip times to other nodes, sorted by node; at most [#DELAYS_MAX]
 public record Report(NodeId origin, Version version, NodeCondition condition, List<Delay> delays) {
 
-    /// So many delays a report holds.
+    /// The maximum number of round trip times in a report.
     public static final int DELAYS_MAX = 32;
 
     static final int BYTES_MIN = Long.BYTES + Version.BYTES_MIN + NodeCondition.BYTES_MIN + 1;
@@ -22,7 +23,7 @@ public record Report(NodeId origin, Version version, NodeCondition condition, Li
         delays = List.copyOf(delays);
     }
 
-    /// So many bytes it takes at most.
+    /// Returns an upper bound for the encoded size.
     int bytesMax() {
         return Long.BYTES + Version.BYTES_MAX + NodeCondition.BYTES_MAX + 1 + delays.size() * Delay.BYTES_MAX;
     }

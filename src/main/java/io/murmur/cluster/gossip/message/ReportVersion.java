@@ -4,10 +4,10 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.NodeId;
 
-/// Which report of `origin` somebody has.
+/// The version of the report about `origin` that the sender of a digest has.
 public record ReportVersion(NodeId origin, Version version) {
 
-    /// So many bytes it takes at most.
+    /// The maximum encoded size.
     public static final int BYTES_MAX = Long.BYTES + Version.BYTES_MAX;
 
     static final int BYTES_MIN = Long.BYTES + Version.BYTES_MIN;

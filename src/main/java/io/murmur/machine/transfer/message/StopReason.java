@@ -1,10 +1,10 @@
 package io.murmur.machine.transfer.message;
 
-/// Why one side has ended a transfer.
+/// Why one side has ended a transfer. The sender uses only [#WITHDRAWN], and the receiver uses all other reasons.
 public enum StopReason {
-    /// From the sender: the transfer has failed, or is unknown.
+    /// The transfer has failed at the sender, or the sender does not know it.
     WITHDRAWN,
-    /// From the receiver, like all following reasons: the transfer is unknown.
+    /// The receiver does not know the transfer.
     UNKNOWN_TRANSFER,
     /// The message is for another process of the receiver.
     OTHER_BOOT,

@@ -1,9 +1,9 @@
 package io.murmur.machine.transfer.message;
 
-/// Identifies a transfer. Never reused.
+/// Identifies a transfer. An id is never reused.
 ///
-/// @param number counts the transfers of the sender
-/// @param boot random for each start of the sender's process
+/// @param number the sequence number of the transfer at its sender
+/// @param boot a random number for each start of the sender's process
 public record TransferId(long number, long boot) {
 
     @Override
