@@ -133,7 +133,7 @@ public final class FrameLinks implements AutoCloseable {
         if (!bound.isSuccess()) {
             end(loop);
             throw new IOException(
-                    "the links of other nodes cannot be taken on " + host + ":" + port
+                    "cannot listen for links from other nodes on " + host + ":" + port
                             + " (murmur.node.bind, murmur.ports.links): "
                             + bound.cause().getMessage(),
                     bound.cause());

@@ -35,9 +35,9 @@ final class FrameReader extends SimpleChannelInboundHandler<ByteBuf> {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         LOG.info(
-                "The link from {} is ended: {}",
+                "Closing the link from {}: {}",
                 context.channel().remoteAddress(),
-                cause.getMessage() == null ? "it gave no sign of life" : cause.getMessage());
+                cause.getMessage() == null ? "no heartbeat arrived in time" : cause.getMessage());
         var _ = context.close();
     }
 }

@@ -198,7 +198,7 @@ final class Link {
             connecting = false;
             complained = false;
         }
-        LOG.debug("Frames for {} go over a link of their own", name);
+        LOG.debug("Frames for {} use a direct link", name);
         fresh.closeFuture().addListener(_ -> probe(fresh, attempt, 0));
         if (attempt.isDetour()) {
             // The next heartbeat reopens the link. By then the host name resolves to the right node.
@@ -238,7 +238,7 @@ final class Link {
         if (!complained && !isTrial) {
             complained = true;
             LOG.warn(
-                    "{} cannot be reached at {} (its murmur.ports.links): {}. What this node says to it goes through"
+                    "{} cannot be reached at {} (its murmur.ports.links): {}. Messages to that node go through"
                             + " murmur.ports.internal instead, which takes more CPU time",
                     name,
                     where.getHostString() + ":" + where.getPort(),

@@ -37,7 +37,7 @@ final class LinkHeartbeat extends SimpleChannelInboundHandler<ByteBuf> {
     private void ask(ChannelHandlerContext context) {
         if (unanswered.getAndIncrement() >= UNANSWERED_MAX) {
             LOG.info(
-                    "No sign of life on the link to {}: it is ended",
+                    "Closing the link to {}: heartbeats get no reply",
                     context.channel().remoteAddress());
             var _ = context.close();
         } else {
@@ -67,7 +67,7 @@ final class LinkHeartbeat extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        LOG.debug("The link to {} ends", context.channel().remoteAddress(), cause);
+        LOG.debug("Closing the link to {} after an error", context.channel().remoteAddress(), cause);
         var _ = context.close();
     }
 }

@@ -275,7 +275,7 @@ public enum Safeguard {
     RELEASE_AFTER_FLUSH,
 
     /// A steward whose disk may have lost a promise makes no promises until the other stewards have decided an
-    /// epoch without it.
+    /// epoch for it.
     BLANK_STEWARD_IS_SILENT,
 
     /// Only a current replica tells other replicas which events they lack. The clock of a former replica covers

@@ -103,7 +103,7 @@ public final class FrameDecoder {
         int expected = new BytesReader(bytes, content, FrameEncoder.CHECKSUM_BYTES).i32();
         return expected == (int) checksum.getValue()
                 ? null
-                : new Dropped(DropReason.BAD_CHECKSUM, null, "the checksum of a frame does not fit its bytes");
+                : new Dropped(DropReason.BAD_CHECKSUM, null, "the checksum of a frame does not match its bytes");
     }
 
     /// Checks that the frame is meant for this process and does not have too many messages. Returns null if it

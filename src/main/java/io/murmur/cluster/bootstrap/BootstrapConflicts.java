@@ -171,8 +171,8 @@ final class BootstrapConflicts {
     private void judgeCluster(String name, FormedCluster formed) {
         NodeId known = formed.idOf(self.name());
         if (known == null && formed.lost().stream().anyMatch(lost -> lost.heir().equals(self.name()))) {
-            reasons.add("cluster " + formed.cluster() + " has still to admit node " + self.name()
-                    + " in place of a lost one; it asks by itself");
+            reasons.add("cluster " + formed.cluster() + " has yet to admit node " + self.name()
+                    + " in place of a lost one; the node asks to join automatically");
         } else if (known == null && !terms.nodes().contains(name)) {
             reasons.add("node " + self.name() + " was removed from cluster " + formed.cluster() + " as lost. To let it"
                     + " join again, name a member in murmur.cluster.nodes instead of this node, and set"
@@ -210,7 +210,7 @@ final class BootstrapConflicts {
                 + self.name() + " has the id " + missing + ". It owns nothing there and does not serve: bring back the"
                 + " data directory " + missing
                 + ", or a backup of it. If both are lost for good, murmur plan replace " + self.name()
-                + " gives its places to this one; if most disks are lost, name the nodes that are left in murmur"
+                + " gives its replicas to this one; if most disks are lost, name the nodes that are left in murmur"
                 + " recover";
     }
 }

@@ -51,8 +51,8 @@ public sealed interface BootstrapStatus extends Message {
     /// Returns the message that explains why a former member does not serve: it was declared lost, or it has left.
     static String outside(NodeId node, FormedCluster formed) {
         return formed.lostNodes().contains(node)
-                ? "this data directory was declared lost (murmur plan), and the cluster went on without it; stop this"
-                        + " node. To let it join anew, empty its data directory"
+                ? "this data directory was declared lost (murmur plan), and the cluster runs without it; stop this"
+                        + " node. To let it join again, empty its data directory"
                 : "this node has left its cluster and holds no data of it; stop it. If it is started with"
                         + " murmur.cluster.join-token, it joins again";
     }

@@ -22,8 +22,8 @@ public record MembershipLimits(long heartbeatMillis, long unreachableMillis, lon
         Invariant.check(heartbeatMillis > 0 && guardMillis > 0, "the heartbeat interval and the clock guard must be positive");
         Invariant.check(
                 unreachableMillis >= HEARTBEATS_PER_SILENCE_MIN * heartbeatMillis,
-                () -> "a silence of " + unreachableMillis + " ms must be worth " + HEARTBEATS_PER_SILENCE_MIN
-                        + " heartbeats, one each " + heartbeatMillis + " ms");
+                () -> "a silence of " + unreachableMillis + " ms must span at least " + HEARTBEATS_PER_SILENCE_MIN
+                        + " heartbeats, one every " + heartbeatMillis + " ms");
     }
 
     /// Returns the minimum time between two heartbeats. It is shorter than the interval, because a tick may come

@@ -129,7 +129,7 @@ final class Changes {
                         .orElse(null);
         Member member = known == null ? next.member(name) : known.was();
         if (known == null && isReachable(member)) {
-            throw new PlanRefused(name + " is there and holds its data; plan that it leaves, or stop it first");
+            throw new PlanRefused(name + " is reachable and holds its data; use murmur plan leave, or stop it first");
         }
         next.remove(name);
         next.lost.remove(known);
@@ -150,7 +150,7 @@ final class Changes {
                     && left < Quorums.majorityOf(set.nodes().size())) {
                 throw new PlanRefused("without " + name + " some partitions have " + left + " of "
                         + set.nodes().size() + " replicas left, which may lack what was acknowledged; bring back its"
-                        + " data directory or a backup, or go on with what is left by murmur recover");
+                        + " data directory or a backup, or use murmur recover to continue with the rest");
             }
         }
     }

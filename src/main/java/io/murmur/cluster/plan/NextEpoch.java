@@ -73,7 +73,7 @@ final class NextEpoch {
         Member member = members.get(name);
         if (member == null) {
             throw new PlanRefused(
-                    name + " is no member of the cluster; its members are " + String.join(", ", members.keySet()));
+                    name + " is not a member of the cluster; its members are " + String.join(", ", members.keySet()));
         }
         return member;
     }

@@ -58,9 +58,9 @@ public final class Orders {
         return last.planning().draft().stream()
                 .filter(change -> change.rules() != null)
                 .findFirst()
-                .map(change -> new PlanRefused("that is in force, but the draft has another change: " + change
+                .map(change -> new PlanRefused("these settings are active, but the draft has another change: " + change
                         + ". murmur plan abort forgets the draft"))
-                .orElseGet(() -> new PlanRefused("that is how it is already"));
+                .orElseGet(() -> new PlanRefused("the cluster already has these settings"));
     }
 
     /// Returns the epoch that a commit would propose. Announced nodes that have not asked to join yet are omitted.
@@ -97,7 +97,7 @@ public final class Orders {
     private static Planning.Plan running(NextEpoch next) {
         Planning.Plan plan = next.plan;
         if (plan == null) {
-            throw new PlanRefused("no plan is being carried out");
+            throw new PlanRefused("no plan is running");
         }
         return plan;
     }
@@ -114,7 +114,7 @@ public final class Orders {
         for (Lost one : next.lost) {
             if (last.partitionMap().names(one.was().node())) {
                 throw new PlanRefused(one.was().name()
-                        + " is lost for good, so its replicas have to be made anew; pause the plan, or add"
+                        + " is lost for good, so its replicas have to be rebuilt; pause the plan, or add"
                         + " changes to it");
             }
         }
@@ -176,7 +176,7 @@ public final class Orders {
         } else if (last.idOf(name) != null) {
             throw new PlanRefused("the cluster has a node " + name + " with another data directory. If that one is"
                     + " lost for good, murmur plan replace " + name
-                    + " gives its places to this one. For murmur recover, add this node to its own"
+                    + " gives its replicas to this one. For murmur recover, add this node to its own"
                     + " murmur.cluster.nodes instead, and restart it");
         } else if (last.members().size() >= ClusterTerms.NODES_MAX) {
             throw new PlanRefused("a cluster has at most " + ClusterTerms.NODES_MAX + " members");

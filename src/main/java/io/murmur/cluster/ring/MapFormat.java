@@ -79,7 +79,7 @@ final class MapFormat {
         }
         int bodyLength = encoded.length - Integer.BYTES;
         if (new BytesReader(encoded, bodyLength, Integer.BYTES).i32() != checksum(encoded, bodyLength)) {
-            throw new MalformedBytes("the checksum of a partition map does not fit its bytes");
+            throw new MalformedBytes("the checksum of a partition map does not match its bytes");
         }
         BytesReader in = new BytesReader(encoded, 0, bodyLength);
         int format = in.u8();
@@ -89,7 +89,7 @@ final class MapFormat {
         try {
             return readBody(in, format == SETTLED);
         } catch (InvariantViolation | IllegalArgumentException impossible) {
-            throw new MalformedBytes("the bytes are no partition map: " + impossible.getMessage());
+            throw new MalformedBytes("the bytes are not a partition map: " + impossible.getMessage());
         }
     }
 

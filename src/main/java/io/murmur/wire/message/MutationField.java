@@ -74,7 +74,7 @@ final class MutationField {
         Mutation mutation = mutation(flags, value, in);
         if (has(flags, HAS_AMOUNT) && (value != null || (has(flags, HAS_END) && has(flags, HAS_BEFORE)))) {
             throw new MalformedBytes(
-                    "an increment says that it is a value, or a change of another type that it is one");
+                    "an increment or a change of another data type has contradictory flags");
         }
         Totals totals = has(flags, HAS_TOTALS) ? Totals.readFrom(in) : Totals.EMPTY;
         return new Read(mutation, context == null ? null : CausalPast.said(context, totals));

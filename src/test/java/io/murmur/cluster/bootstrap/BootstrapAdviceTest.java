@@ -115,7 +115,7 @@ class BootstrapAdviceTest {
         startAll();
         cluster.start("b", 0xB1, new ClusterTerms(TERMS.nodes(), List.of(), 3, 4, "w=2"));
         cluster.settle();
-        assertAdvised("b", "a cluster is formed when all nodes say the same");
+        assertAdvised("b", "a cluster is formed only when all nodes agree");
         cluster.start("b", 0xB1, TERMS);
         assertAllBelong();
     }

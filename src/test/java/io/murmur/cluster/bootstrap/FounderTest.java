@@ -159,7 +159,7 @@ final class FounderTest {
             assertEquals("one:1", Founders.addressOfLost(withLostFounder(heir)));
             Blank node = new Blank();
             node.isCalledBy(withLostFounder(heir));
-            assertTrue(node.reasons().contains(heir.isEmpty() ? "was removed" : "has still to admit"), node.reasons());
+            assertTrue(node.reasons().contains(heir.isEmpty() ? "was removed" : "has yet to admit"), node.reasons());
             node.pass(10 * WAIT_MILLIS);
             assertInstanceOf(BootstrapPhase.Barred.class, node.state.phase());
         }

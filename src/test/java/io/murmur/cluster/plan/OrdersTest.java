@@ -132,7 +132,7 @@ final class OrdersTest {
 
     @Test
     void refusesToLetLeaveWhoIsUnknownAwayOrNeeded() {
-        assertRefused("n9 is no member of the cluster; its members are n1, n2, n3, n4", change(Kind.LEAVE, "n9"));
+        assertRefused("n9 is not a member of the cluster; its members are n1, n2, n3, n4", change(Kind.LEAVE, "n9"));
         assertRefused(
                 "needs 3 replicas, and 2 nodes would hold data", change(Kind.LEAVE, "n1"), change(Kind.LEAVE, "n2"));
         cluster.down.add("n1");
@@ -151,8 +151,8 @@ final class OrdersTest {
 
     @Test
     void refusesToGiveUpANodeThatIsThereOrAMajority() {
-        assertRefused("n1 is there and holds its data", change(Kind.LOSE, "n1"));
-        assertRefused("n1 is there and holds its data", change(Kind.REPLACE, "n1"));
+        assertRefused("n1 is reachable and holds its data", change(Kind.LOSE, "n1"));
+        assertRefused("n1 is reachable and holds its data", change(Kind.REPLACE, "n1"));
         cluster.down.addAll(List.of("n1", "n2"));
         cluster.commit(change(Kind.REPLACE, "n1"));
         assertRefused("without n2 some partitions have 1 of 3 replicas left", change(Kind.REPLACE, "n2"));
@@ -292,9 +292,9 @@ final class OrdersTest {
     @Test
     void refusesToCommitPauseOrAbortNothing() {
         assertRefused("there is nothing to commit", () -> cluster.order(Orders::commit));
-        assertRefused("no plan is being carried out", () -> cluster.order(Orders::abort));
+        assertRefused("no plan is running", () -> cluster.order(Orders::abort));
         assertRefused(
-                "no plan is being carried out", () -> cluster.order((last, view) -> Orders.pause(last, view, true)));
+                "no plan is running", () -> cluster.order((last, view) -> Orders.pause(last, view, true)));
     }
 
     @Test
@@ -358,7 +358,7 @@ final class OrdersTest {
     void namesThePlanOrDraftThatStandsInTheWay() {
         PlannedCluster three = new PlannedCluster(3, 3, 4);
         assertEquals(
-                "that is how it is already",
+                "the cluster already has these settings",
                 Orders.nothingToChange(three.formed()).getMessage());
         three.draft(three.replicas(1));
         assertTrue(String.valueOf(Orders.nothingToChange(three.formed()).getMessage())

@@ -81,8 +81,8 @@ final class PlanPageTest {
 
     @Test
     void tellsARefusalFromADefect() {
-        plans.fails(new PlanRefused("no plan is being carried out"));
-        assertEquals("409 Not done: no plan is being carried out.", answer(HttpRequest.POST(ORDER + "pause"), HERE));
+        plans.fails(new PlanRefused("no plan is running"));
+        assertEquals("409 Not done: no plan is running.", answer(HttpRequest.POST(ORDER + "pause"), HERE));
         plans.fails(new IllegalStateException("broken for a test"));
         assertThrows(CompletionException.class, () -> answer(HttpRequest.POST(ORDER + "pause"), HERE));
     }

@@ -41,7 +41,7 @@ public record BootstrapRecord(String name, NodeId node, BootstrapPhase phase) {
             throw new MalformedBytes("a bootstrap record is longer than " + encoded.length + " bytes");
         }
         if (new BytesReader(encoded, length, Integer.BYTES).i32() != checksum(encoded, length)) {
-            throw new MalformedBytes("the checksum of a bootstrap record does not fit its bytes");
+            throw new MalformedBytes("the checksum of a bootstrap record does not match its bytes");
         }
         BytesReader in = new BytesReader(encoded, 0, length);
         for (byte expected : MAGIC) {

@@ -124,7 +124,7 @@ public record ClusterTerms(List<String> nodes, List<String> leftOut, int replica
                                 .map(difference -> difference.key() + " is " + difference.here() + " here, but "
                                         + difference.there() + " " + where)
                                 .collect(Collectors.joining(", "))
-                        + "; a cluster is formed when all nodes say the same";
+                        + "; a cluster is formed only when all nodes agree";
     }
 
     public void writeTo(BytesWriter out) {

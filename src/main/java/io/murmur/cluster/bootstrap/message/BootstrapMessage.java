@@ -45,11 +45,11 @@ public sealed interface BootstrapMessage extends Message {
             int news = in.u8();
             String replyTo = Texts.read(in);
             if (news > 1 || replyTo.isEmpty() || replyTo.length() > REPLY_TO_MAX) {
-                throw new MalformedBytes("a question has the flag " + news + " and " + replyTo.length()
-                        + " characters of where to answer; it must be 0 or 1, and 1 to " + REPLY_TO_MAX);
+                throw new MalformedBytes("a request has the flag " + news + " and " + replyTo.length()
+                        + " characters in its reply address; they must be 0 or 1, and 1 to " + REPLY_TO_MAX);
             } else if (replyTo.chars().anyMatch(Character::isISOControl)) {
                 // The address is logged, so it must not contain line breaks.
-                throw new MalformedBytes("a question has control characters in where to answer");
+                throw new MalformedBytes("a request has control characters in its reply address");
             }
             return new Question(to, from, round, news == 1, replyTo);
         }

@@ -63,7 +63,7 @@ class ClusterTermsTest {
                 "murmur.namespaces.carts is set here, but not set on b,"
                         + " murmur.namespaces.default.write-quorum is 2 here, but 3 on b,"
                         + " murmur.namespaces.users is not set here, but set on b;"
-                        + " a cluster is formed when all nodes say the same",
+                        + " a cluster is formed only when all nodes agree",
                 sentence);
     }
 
