@@ -8,16 +8,19 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Chooses the protocol with the lowest mean latency among those that meet a need and have passed their checks.
+/// Recommends a protocol from the results of the lab. It chooses the lowest mean latency among the protocols that
+/// meet the user's [Need] and have passed their checks.
 ///
-/// If several are about as fast, it prefers the one with the most commands and the strongest guarantees. It never
-/// chooses one that blocked keys while a node was down, if there is another.
+/// If several protocols are about equally fast, it prefers the one that supports the most commands and gives the
+/// strongest guarantees. A protocol that kept keys locked while a node was down is chosen only if there is no
+/// alternative.
 final class Advisor {
 
     private static final List<Protocol> PREFERENCE = List.of(
             Protocol.RAFT, Protocol.THREE_PHASE, Protocol.PAXOS, Protocol.ACTIVE, Protocol.TWO_PHASE, Protocol.PASSIVE);
 
-    // Smaller differences do not justify weaker guarantees, and are within the noise of a short run.
+    // Two protocols count as equally fast within this factor plus this margin. Smaller differences do not justify
+    // weaker guarantees, and are within the noise of a short run.
     private static final double TIE_FACTOR = 1.1;
     private static final double TIE_MILLIS = 1;
 
@@ -65,7 +68,7 @@ final class Advisor {
                 .anyMatch(one -> one.locked() != null && one.locked().untilRestart());
     }
 
-    /// The fastest first.
+    /// Returns the protocols that meet the need and have passed their checks, the fastest first.
     private List<LabResult.OfProtocol> candidates(Need need) {
         return measured.stream()
                 .filter(one -> need.isMetBy(one.protocol()))

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Parses the numbers in the options of the lab. Each method throws an [IllegalArgumentException] that says what is
-/// allowed.
+/// Parses the numeric options of the lab. For invalid input, each method throws an [IllegalArgumentException] whose
+/// message says which values are allowed.
 public final class Amounts {
 
     private static final Pattern AMOUNT = Pattern.compile("(\\d{1,9}(?:[.,]\\d{1,9})?) ?([a-z%]*)");
@@ -16,13 +16,13 @@ public final class Amounts {
 
     private Amounts() {}
 
-    /// A round trip, or a jitter.
+    /// Parses a round-trip time or a jitter, and returns it in milliseconds.
     public static double millis(String text) {
         double millis = text.equals("0") ? 0 : parse(text, Map.of("ms", 1.0, "s", 1e3, "us", 1e-3));
         return require(millis <= Network.ROUND_TRIP_MILLIS_MAX, millis, text, "a time from 0ms to 500ms, such as 20ms");
     }
 
-    /// It needs the sign, because 0.5 could mean a half or half a percent.
+    /// Parses a percentage. The `%` sign is required, because 0.5 could mean a half or half a percent.
     public static double percent(String text) {
         double percent = text.equals("0") ? 0 : parse(text, Map.of("%", 1.0));
         return require(percent <= 100, percent, text, "a percentage from 0% to 100%, such as 5%");
@@ -34,7 +34,8 @@ public final class Amounts {
         return (int) require(fits, bytes, text, "a size from 16 bytes to 256KiB, such as 100 or 4KiB");
     }
 
-    /// Returns NaN for any other text.
+    /// Parses a number followed by one of the units, and multiplies it by the unit's factor. Returns NaN for any
+    /// other text.
     private static double parse(String text, Map<String, Double> units) {
         Matcher matcher = AMOUNT.matcher(text.strip().toLowerCase(Locale.ROOT));
         return matcher.matches()

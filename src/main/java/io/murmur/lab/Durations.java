@@ -1,11 +1,13 @@
 package io.murmur.lab;
 
-/// How long each step of the lab takes, in milliseconds.
+/// The duration of each step of the lab, in milliseconds.
 ///
-/// @param warmUp for each protocol, as are the next two
-/// @param cost for each protocol and location
-/// @param contention for each level
-/// @param fault how long a node is cut off, or down
+/// @param warmUp the warm-up of each protocol
+/// @param latency the latency measurement of each protocol
+/// @param throughput the throughput measurement of each protocol
+/// @param cost the count of messages and syncs, for each protocol and location
+/// @param contention the measurement at each level of contention
+/// @param fault how long a node is cut off or down
 public record Durations(long warmUp, long latency, long throughput, long cost, long contention, long fault) {
 
     public static final Durations QUICK = new Durations(2_000, 4_000, 2_000, 800, 1_500, 6_000);

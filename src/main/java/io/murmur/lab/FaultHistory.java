@@ -12,12 +12,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What the clients of one protocol saw before, during and after a fault.
+/// The commands that the clients of one protocol sent before, during and after a fault, with their outcomes. [#judge]
+/// checks them against the guarantees of the protocol.
 ///
-/// @param steady the commands of each location, one for each tick
-/// @param interrupted the writes during which a node was killed; none after a partition
-/// @param retries the attempts of another node to use their keys
-/// @param lastReads a read of each key of the fault, after the replicas have converged
+/// @param steady the commands of the [SteadyLoad] at each location, one for each tick
+/// @param interrupted the writes that were in flight when the node was killed; empty for a network partition
+/// @param retries the attempts to read or write the keys of those writes through another node
+/// @param lastReads a final read of each key that was used during the fault, sent after the replicas converged
 record FaultHistory(
         Protocol protocol,
         Network network,
@@ -27,12 +28,15 @@ record FaultHistory(
         List<Recorded> retries,
         List<Recorded> lastReads) {
 
-    /// A command has waited if it took this much longer than the four round trips of the slowest protocol.
+    /// A command counts as having waited if it took this much longer than four round trips, which the slowest
+    /// protocol needs.
     private static final double WAITED_MILLIS = 250;
 
     private static final int ROUND_TRIPS_MAX = 4;
 
-    /// @param wasBlocked whether the nodes reported a transaction that waited for the killed one
+    /// Summarises and checks the history.
+    ///
+    /// @param wasBlocked whether the nodes reported a transaction that was waiting for the killed node
     LabResult.UnderFault judge(
             int keys, boolean wasBlocked, @Nullable Integer differingKeys, @Nullable Double convergedSeconds) {
         return new LabResult.UnderFault(
@@ -100,7 +104,8 @@ record FaultHistory(
         return new LabResult.Locked(FaultTimes.seconds(last - times.from()), wasBlocked && last > times.until());
     }
 
-    /// Only the guarantees of the protocol decide whether it has passed.
+    /// Checks the history. A protocol fails only if it violates a guarantee that it gives. For example, `passive`
+    /// may return stale reads.
     private LabResult.Check check(boolean hasConverged) {
         List<Recorded> all = Stream.concat(steady.stream(), Stream.of(interrupted, retries, lastReads))
                 .flatMap(List::stream)

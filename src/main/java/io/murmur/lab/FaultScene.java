@@ -26,13 +26,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Cuts off or kills the node that leads `raft`, while all protocols serve clients at all locations. That node also
-/// coordinates the transactions of its own clients.
+/// Runs one fault scenario of the lab. It cuts off or kills the leader of the `raft` namespace while clients at all
+/// locations use all protocols. That node also coordinates the transactions of its own clients.
 ///
-/// When the fault ends, the clients move to other keys. The keys of the fault then converge without their help.
+/// When the fault ends, the clients switch to other keys. The keys that were used during the fault must then converge
+/// without further reads or writes.
 final class FaultScene {
 
-    /// How many steps [#run] reports.
+    /// The number of progress steps that [#run] reports.
     static final int STEPS = 2;
 
     private static final int KEYS = 12;
@@ -41,7 +42,8 @@ final class FaultScene {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long POLL_MILLIS = 50;
 
-    /// Short, because it adds to the time for which the other nodes wait.
+    /// The time that the victim gets to send its writes before it is killed. It is short, because it adds to the
+    /// time for which the other nodes wait.
     private static final long SEND_MILLIS = 30;
 
     private final Testbed bed;
@@ -53,12 +55,12 @@ final class FaultScene {
     private final Map<Protocol, Future<List<Recorded>>> retries = new EnumMap<>(Protocol.class);
     private final List<Recorded> interrupted = new ArrayList<>();
 
-    /// The namespaces in which the nodes reported transactions that waited for the dead one.
+    /// The namespaces in which nodes reported transactions that were waiting for the killed node.
     private final Set<String> blocked = new TreeSet<>();
 
     private volatile @Nullable Long readyNanos;
 
-    /// @param kind see [LabResult.Fault]
+    /// @param kind [LabResult.Fault#PARTITION] or [LabResult.Fault#KILL]
     FaultScene(Testbed bed, List<Protocol> protocols, String kind) {
         this.bed = bed;
         this.protocols = List.copyOf(protocols);
@@ -110,7 +112,8 @@ final class FaultScene {
     }
 
     private long heal(int victim) throws IOException, InterruptedException {
-        // The last acknowledged writes first reach the other replicas on their side.
+        // Before comparing the replicas, let the last acknowledged writes reach the other replicas on their side of
+        // the partition.
         Pause.millis(POLL_MILLIS + Math.round(2 * bed.network().longestRoundTrip()));
         List<Integer> counts = Parallel.map(protocols, this::differingKeys);
         IntStream.range(0, protocols.size()).forEach(i -> differing.put(protocols.get(i), counts.get(i)));
@@ -126,8 +129,10 @@ final class FaultScene {
         return count;
     }
 
-    /// Afterwards, the nearest other node tries to use the keys that the dead one was writing. It reads some of
-    /// them, which would show a transaction that was applied in part.
+    /// Kills the victim while it has writes in flight, and returns the time of the kill.
+    ///
+    /// The nearest other node then tries to use the keys of those writes. It writes half of the keys and reads the
+    /// others, because a read would reveal a partly applied transaction.
     private long kill(int victim) throws IOException, InterruptedException {
         List<Item> written = protocols.stream()
                 .flatMap(protocol -> inFlight(protocol).stream())
@@ -159,13 +164,13 @@ final class FaultScene {
         return System.nanoTime();
     }
 
-    /// Whether all nodes have been ready for so long that nothing more is to be expected.
+    /// Returns whether the timeout has passed since all nodes became ready, so that further waiting is pointless.
     private boolean isOverdue() {
         Long ready = readyNanos;
         return ready != null && System.nanoTime() - ready > PATIENCE_NANOS;
     }
 
-    /// Repeats a command until it is acknowledged, and returns all attempts.
+    /// Retries a command until it is acknowledged or the timeout has passed. Returns all attempts.
     private List<Recorded> insist(int location, Item item, boolean isWrite) throws InterruptedException {
         List<Recorded> attempts = new ArrayList<>();
         try (Client client = bed.client(location)) {
@@ -205,7 +210,8 @@ final class FaultScene {
                         .toList());
     }
 
-    /// The time from `fromNanos` until the last key that differed was seen equal; empty if one kept differing.
+    /// Waits until all replicas of the shared keys are equal. Returns the time from `fromNanos` until the last
+    /// differing key was seen to be equal, or empty if a key still differs at the timeout.
     private OptionalLong awaitConvergence(Protocol protocol, long fromNanos) throws InterruptedException {
         long nanos = 0;
         for (Item item : shared(protocol)) {
@@ -238,7 +244,8 @@ final class FaultScene {
         }
     }
 
-    /// Ends with a read of each key through the node that had the fault.
+    /// Collects the history of a protocol, and adds a final read of each key through the node that was cut off or
+    /// killed.
     private FaultHistory historyOf(Protocol protocol, FaultTimes times) throws IOException, InterruptedException {
         List<List<Recorded>> steady =
                 Objects.requireNonNull(loads.get(protocol)).recorded();

@@ -1,10 +1,11 @@
 package io.murmur.lab;
 
-/// The course of a fault, by [System#nanoTime].
+/// The timeline of a fault. All times come from [System#nanoTime].
 ///
-/// @param victim the node that was cut off or killed
-/// @param start when the clients began
-/// @param until when the network was healed, or the node was started again
+/// @param victim the index of the node that was cut off or killed
+/// @param start when the clients started
+/// @param from when the fault began
+/// @param until when the network was healed or the node was restarted
 /// @param ready when all nodes were ready again
 record FaultTimes(int victim, long start, long from, long until, long ready) {
 

@@ -4,33 +4,33 @@ import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.stream.DoubleStream;
 
-/// Computes and formats figures.
+/// Helper methods that compute and format the numbers in the lab's result.
 final class Figures {
 
     private Figures() {}
 
-    /// The smallest value that this share of the values does not exceed.
+    /// Returns the smallest value such that at least `share` of the values are less than or equal to it.
     static double quantile(DoubleStream values, double share) {
         double[] sorted = values.sorted().toArray();
         return sorted[Math.clamp((long) Math.ceil(share * sorted.length) - 1, 0, sorted.length - 1)];
     }
 
-    /// 0 if there is nothing to count.
+    /// Returns `part` as a percentage of `all`, or 0 if `all` is 0.
     static double percent(double part, double all) {
         return all == 0 ? 0 : round(100 * part / all);
     }
 
-    /// Drops digits that no measurement has.
+    /// Rounds to three decimals. No measurement is more precise than that.
     static double round(double value) {
         return Math.round(value * 1_000) / 1_000.0;
     }
 
-    /// With one decimal below 10, and none from there on.
+    /// Formats a value with one decimal if it is below 10, and otherwise without decimals.
     static String brief(double value) {
         return String.format(Locale.ROOT, value < 9.95 ? "%.1f" : "%,.0f", value);
     }
 
-    /// With all its digits.
+    /// Formats a value with up to three decimals and no trailing zeros.
     static String exact(double value) {
         return BigDecimal.valueOf(round(value)).stripTrailingZeros().toPlainString();
     }

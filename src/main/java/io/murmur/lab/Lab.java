@@ -13,12 +13,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// One run of the lab.
+/// One run of `murmur lab`. It starts a local cluster, measures each protocol, injects faults and recommends a
+/// protocol.
 ///
-/// @param command the arguments, for the report
+/// @param command the command-line arguments, which the report shows
 public record Lab(Network network, Mix mix, List<Protocol> protocols, Need need, Durations durations, List<String> command) {
 
-    /// From this share on, the processors of the machine limit the throughput.
+    /// The CPU usage at or above which the result notes that this machine limited the throughput.
     static final double BUSY_PERCENT = 75;
 
     private static final List<String> FAULTS = List.of(LabResult.Fault.PARTITION, LabResult.Fault.KILL);
@@ -34,8 +35,8 @@ public record Lab(Network network, Mix mix, List<Protocol> protocols, Need need,
 
     /// Starts the nodes, runs all steps, and kills the nodes.
     ///
-    /// @param folder an empty directory for their files
-    /// @param program a command that runs the program `murmur` with the arguments appended to it
+    /// @param folder an empty directory for the files of the nodes
+    /// @param program the command that runs `murmur`, to which arguments are appended
     public LabResult run(Path folder, List<String> program, Map<String, String> environment, Progress progress)
             throws IOException, InterruptedException {
         try (Testbed bed = new Testbed(folder, network, mix, program, environment)) {

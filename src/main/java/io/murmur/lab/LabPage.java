@@ -8,14 +8,16 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The result of the lab as one HTML file that loads nothing. Its script draws the graphs from the JSON document.
+/// Renders the result of the lab as one self-contained HTML file. A script in the page draws the graphs from the
+/// embedded JSON document.
 public final class LabPage {
 
     private static final Pattern PLACE = Pattern.compile("\\{\\{(\\w+):?([^}]*)}}");
 
     private LabPage() {}
 
-    /// Fills the places of the template. What is filled in is not searched for further places.
+    /// Returns the template with its placeholders filled in. Inserted text is not searched for further
+    /// placeholders.
     public static String of(LabResult result) {
         return PLACE.matcher(text("lab/report.html"))
                 .replaceAll(place -> Matcher.quoteReplacement(
@@ -26,7 +28,7 @@ public final class LabPage {
                                         + Base64.getEncoder()
                                                 .encodeToString(
                                                         text(place.group(2)).getBytes(StandardCharsets.UTF_8));
-                            // No name of a key or location can end the element.
+                            // Escape `<`, so that the name of a key or location cannot close the script element.
                             default -> Json.of(result).replace("<", "\\u003c");
                         }));
     }

@@ -6,11 +6,11 @@ import io.murmur.lab.probe.Protocol;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// All that the lab has found. This is the document of `--json`.
+/// The complete result of a lab run. `murmur lab --json` prints this record.
 ///
-/// @param command the arguments of the run
-/// @param at when it ended, in ISO 8601
-/// @param notes sentences about what limits the figures
+/// @param command the command-line arguments of the run
+/// @param at when the run ended, in ISO 8601
+/// @param notes caveats about the measurements
 public record LabResult(
         int format,
         List<String> command,
@@ -27,11 +27,13 @@ public record LabResult(
 
     /// The measurements of one protocol without faults.
     ///
-    /// @param leader the location of the one leader of `raft`; null for other protocols
-    /// @param meanMillis of all commands at low load, reads and the hot key included
-    /// @param cpuPercent of this machine that the nodes and the lab used while throughput was measured
-    /// @param tail the write latency (y, in ms) at each percentile (x), for all locations together
-    /// @param freshness the percentage of reads (y) that see a write, by the time since its reply (x, in ms)
+    /// @param leader the location of the single leader of `raft`; null for other protocols
+    /// @param meanMillis the mean latency of all commands at low load, including reads and commands on the hot key
+    /// @param cpuPercent the share of this machine's CPU that the nodes and the lab used during the throughput
+    ///     measurement
+    /// @param tail the write latency (y, in ms) at each percentile (x), over all locations
+    /// @param freshness the percentage of reads (y) that see a write, by the time since the write was acknowledged
+    ///     (x, in ms)
     record OfProtocol(
             Protocol protocol,
             @Nullable String leader,
@@ -44,14 +46,16 @@ public record LabResult(
 
     record Point(double x, double y) {}
 
-    /// The commands of all locations at one level of contention.
+    /// The measurements at one level of contention, over all locations.
     ///
-    /// @param meanMillis includes the time of commands that failed
+    /// @param percent the share of commands that go to the hot key
+    /// @param meanMillis the mean latency, including failed commands
     record Contended(double percent, double meanMillis, double failedPercent) {}
 
-    /// What the clients at one location saw.
+    /// The measurements of the clients at one location.
     ///
-    /// @param writes null if none was acknowledged, as is `reads`
+    /// @param writes the write latency; null if no write was acknowledged
+    /// @param reads the read latency; null if no read was acknowledged
     record AtLocation(
             String location,
             @Nullable Latency writes,
@@ -59,10 +63,10 @@ public record LabResult(
             Throughput throughput,
             Cost cost) {}
 
-    /// The latency of acknowledged commands at low load. The three parts are means of the traced commands that
-    /// are nearest to the median.
+    /// The latency of acknowledged commands at low load. The network, processing and waiting times are means over
+    /// the traced commands that are nearest to the median.
     ///
-    /// @param predictedMillis the median that the round trips alone would give
+    /// @param predictedMillis the median that the round-trip times alone would give
     record Latency(
             int commands,
             double medianMillis,
@@ -79,25 +83,25 @@ public record LabResult(
         }
     }
 
-    /// Figures at full load.
+    /// The measurements at full load.
     ///
-    /// @param perSecond acknowledged commands
-    /// @param stalePercent of reads
-    /// @param conflictPercent of commands: reads with concurrent values, refused Paxos rounds or retried
-    ///     transactions
+    /// @param perSecond the number of acknowledged commands per second
+    /// @param stalePercent the share of reads that were stale
+    /// @param conflictPercent the number of conflicts per 100 commands. A conflict is a read with concurrent
+    ///     values, a refused Paxos round or a retried transaction
     record Throughput(double perSecond, double stalePercent, double conflictPercent, double failedPercent) {}
 
-    /// What one command costs the whole cluster at low load, without heartbeats and gossip.
+    /// The mean cost of one command for the whole cluster at low load, not counting heartbeats and gossip.
     record Cost(double messages, double bytes, double syncs) {}
 
-    /// A network partition, or a killed node.
+    /// The result of one fault scenario: a network partition or a killed node.
     ///
     /// @param kind `partition` or `kill`
-    /// @param location of the node that was cut off or killed
+    /// @param location the location of the node that was cut off or killed
     /// @param tickSeconds the time between two characters of a timeline
     /// @param fromSeconds when the fault began, counted from the start of the timelines
-    /// @param untilSeconds when the network was healed, or the node was started again
-    /// @param readySeconds when all nodes were ready again. Convergence counts from here
+    /// @param untilSeconds when the network was healed or the node was restarted
+    /// @param readySeconds when all nodes were ready again. The time to converge is counted from here
     record Fault(
             String kind,
             String location,
@@ -111,14 +115,14 @@ public record LabResult(
         static final String KILL = "kill";
     }
 
-    /// How one protocol fared.
+    /// The behaviour of one protocol under a fault.
     ///
-    /// @param keys how many keys the clients shared
-    /// @param differingKeys how many of them differed between the replicas when a partition ended; null after a
-    ///     kill
-    /// @param conflictingKeys those with acknowledged writes on both sides of a partition
-    /// @param convergedSeconds until all replicas were equal; null if that did not happen
-    /// @param locked null unless a node was killed
+    /// @param keys the number of keys that the clients shared
+    /// @param differingKeys the number of those keys that differed between replicas when the partition ended; null
+    ///     after a kill
+    /// @param conflictingKeys the keys with acknowledged writes on both sides of the partition
+    /// @param convergedSeconds the time until all replicas were equal; null if they did not converge
+    /// @param locked how long the keys of interrupted writes were unusable; null unless a node was killed
     record UnderFault(
             Protocol protocol,
             List<Served> locations,
@@ -129,14 +133,14 @@ public record LabResult(
             @Nullable Locked locked,
             Check check) {}
 
-    /// The commands that one location sent during the fault.
+    /// The outcomes of the commands that one location sent during the fault.
     ///
-    /// @param served acknowledged in their usual time
-    /// @param waited acknowledged late
-    /// @param longestSeconds of the acknowledged ones
+    /// @param served the number of commands that were acknowledged in the usual time
+    /// @param waited the number of commands that were acknowledged late
+    /// @param longestSeconds the highest latency of an acknowledged command
     /// @param errors the codes of the error replies
-    /// @param timeline a character for each command, also before and after the fault: `.` served, `w` waited, `r`
-    ///     refused, `u` unknown
+    /// @param timeline one character for each command, including those before and after the fault: `.` served, `w`
+    ///     waited, `r` refused, `u` unknown
     record Served(
             String location,
             int served,
@@ -147,18 +151,18 @@ public record LabResult(
             List<String> errors,
             String timeline) {}
 
-    /// The keys that a node was writing when it died.
+    /// How long the keys that a node was writing when it was killed stayed unusable.
     ///
-    /// @param seconds until another node had read or written each of them
-    /// @param untilRestart whether transactions held them until the dead node was started again
+    /// @param seconds the time until another node had read or written all of these keys
+    /// @param untilRestart whether transactions kept the keys locked until the killed node was restarted
     record Locked(double seconds, boolean untilRestart) {}
 
-    /// The verdict on the history of a fault.
+    /// The result of checking the history of a fault.
     ///
-    /// @param lostWrites keys whose final value is older than an acknowledged write
-    /// @param refusedButRead writes that took effect although they were refused
-    /// @param passed whether the protocol has kept all its guarantees, as far as the checker could decide
-    /// @param verdict in words
+    /// @param lostWrites the number of keys whose final value is older than an acknowledged write
+    /// @param refusedButRead the number of writes that took effect although they were refused
+    /// @param passed whether the protocol kept all its guarantees, as far as the checker could decide
+    /// @param verdict a summary of the result for the user
     record Check(
             int commands,
             History.Linearizable linearizable,
@@ -168,7 +172,7 @@ public record LabResult(
             boolean passed,
             String verdict) {}
 
-    /// Whether all protocols have kept their guarantees.
+    /// Returns whether all protocols kept their guarantees.
     public boolean isPassed() {
         return faults.stream()
                 .flatMap(fault -> fault.protocols().stream())

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The result of the lab as text for a terminal.
+/// Formats the result of the lab as text for a terminal.
 public final class LabText {
 
     private static final String NONE = "-";
@@ -45,7 +45,7 @@ public final class LabText {
                 + result.mix().text() + "\nMachine: " + result.machine() + "\n";
     }
 
-    /// A row for each protocol and location.
+    /// Returns a table with one row for each protocol and location.
     private String table(
             List<String> head, BiFunction<LabResult.OfProtocol, LabResult.AtLocation, Stream<String>> cells) {
         TextTable table = new TextTable();
@@ -98,7 +98,7 @@ public final class LabText {
                                 Figures.brief(at.cost().syncs())));
     }
 
-    /// A rare event must not look like none.
+    /// Formats a percentage. A very small value is shown as `<0.1%`, so that a rare event does not look like zero.
     private static String percent(double value) {
         return value == 0 ? "0" : value < 0.05 ? "<0.1%" : Figures.brief(value) + "%";
     }

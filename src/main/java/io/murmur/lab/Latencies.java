@@ -20,13 +20,15 @@ final class Latencies {
 
     private static final double TRACED_SHARE = 0.3;
 
-    /// The traced commands nearest to the median show where its time goes. Others may have taken another route.
+    /// The latency breakdown uses only this fraction of the traced commands: the fifth that is nearest to the
+    /// median. Other commands may have taken a different route.
     private static final int NEAREST_ONE_IN = 5;
 
-    /// Reads and writes each have at least this share, so that both have enough samples.
+    /// The minimum share of reads, and also of writes, so that both have enough samples.
     private static final double KIND_PERCENT_MIN = 25;
 
-    /// A failed command counts like one that has timed out. Otherwise quick refusals would improve the mean.
+    /// The latency that is counted for a failed command, as if it had timed out. Otherwise fast failures would
+    /// improve the mean.
     private static final double FAILED_MILLIS = 5_000;
 
     private static final List<Double> PERCENTILES = List.of(0.0, 25.0, 50.0, 75.0, 90.0, 95.0, 98.0, 99.0, 99.5, 99.9);
@@ -54,7 +56,7 @@ final class Latencies {
         return Testbed.PARTITIONS.of(Key.of(key));
     }
 
-    /// The location of the one leader; null unless the protocol has one.
+    /// Returns the location of the leader for `raft`, or null for the other protocols, which have no single leader.
     @Nullable
     String leader() {
         return protocol == Protocol.RAFT
@@ -62,12 +64,13 @@ final class Latencies {
                 : null;
     }
 
-    /// Traced commands are left out: a traced transaction replies one round later.
+    /// Returns the commands that were not traced. Tracing distorts the latency, because a traced transaction
+    /// replies one round later.
     private Stream<Recorded> plain() {
         return all.stream().filter(one -> one.delays() == null);
     }
 
-    /// The mean for the user's share of reads. Each location counts the same.
+    /// Returns the mean latency, weighted by the user's share of reads. All locations have the same weight.
     double meanMillis() {
         double reads = bed.mix().readPercent() / 100;
         return Figures.round(IntStream.range(0, bed.network().size())
@@ -83,7 +86,7 @@ final class Latencies {
                 .orElse(FAILED_MILLIS);
     }
 
-    /// Null if no such command was acknowledged.
+    /// Returns the latency of the writes or the reads at one location, or null if none of them was acknowledged.
     LabResult.@Nullable Latency of(int location, boolean isWrite) {
         Predicate<Recorded> isWanted =
                 one -> one.node() == location && one.isWrite() == isWrite && one.isAcknowledged();
@@ -124,7 +127,7 @@ final class Latencies {
                         bed.replicasOf(command.item().key()));
     }
 
-    /// The latency of writes at the percentiles for which there are enough of them.
+    /// Returns the write latency at each percentile for which there are enough samples.
     List<LabResult.Point> tail() {
         List<Recorded> writes =
                 plain().filter(one -> one.isWrite() && one.isAcknowledged()).toList();

@@ -16,19 +16,21 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Connections that each send the next command of a mix when the last one was answered.
+/// A closed-loop load generator. Each connection sends the next command of the [Mix] after it has received the
+/// previous reply.
 ///
-/// @param connections at each location
-/// @param spacingMillis the least time between the starts of two commands of a connection; 0 for full load
-/// @param tracedShare of the commands that are sent with `KV.DELAYS`
+/// @param connections the number of connections at each location
+/// @param spacingMillis the minimum time between the starts of two commands on one connection; 0 for full load
+/// @param tracedShare the share of commands that are traced with `KV.DELAYS`
 record Load(Testbed bed, Protocol protocol, Mix mix, int connections, long spacingMillis, double tracedShare) {
 
-    /// With forty commands a second at each location, commands rarely wait for two cores or for the one disk.
+    /// A light load is 8 connections with 5 commands per second each, at each location. At that rate, commands
+    /// rarely wait for the CPU or the disk, even on a machine with two cores.
     private static final int LIGHT_CONNECTIONS = 8;
 
     private static final long LIGHT_SPACING_MILLIS = 200;
 
-    /// A load that measures the network and the protocol, and not this machine.
+    /// Returns a load that is light enough to measure the network and the protocol, and not this machine.
     static Load light(Testbed bed, Protocol protocol, Mix mix, double tracedShare) {
         return new Load(bed, protocol, mix, LIGHT_CONNECTIONS, LIGHT_SPACING_MILLIS, tracedShare);
     }
@@ -37,7 +39,8 @@ record Load(Testbed bed, Protocol protocol, Mix mix, int connections, long spaci
         return new Load(bed, protocol, bed.mix(), bed.mix().connections(), 0, 0);
     }
 
-    /// The keys of one connection: one for each node that can lead it.
+    /// Returns the items of one connection. There is one item for each node, and that node is the item's preferred
+    /// leader.
     private List<Item> itemsOf(int location, int connection) {
         int size = bed.network().size();
         int first = (connection * size + location) * size;
@@ -63,12 +66,12 @@ record Load(Testbed bed, Protocol protocol, Mix mix, int connections, long spaci
         });
     }
 
-    /// Runs at all locations.
+    /// Runs the load at all locations, and returns the recorded commands.
     List<Recorded> run(long millis) throws IOException, InterruptedException {
         return run(IntStream.range(0, bed.network().size()).boxed().toList(), millis);
     }
 
-    /// Starts commands for this long, and waits for the last replies.
+    /// Sends commands from the given locations for `millis`, and then waits for the last replies.
     List<Recorded> run(List<Integer> locations, long millis) throws IOException, InterruptedException {
         long start = System.nanoTime();
         long spacing = TimeUnit.MILLISECONDS.toNanos(spacingMillis);
@@ -87,14 +90,16 @@ record Load(Testbed bed, Protocol protocol, Mix mix, int connections, long spaci
         return all.stream().flatMap(List::stream).toList();
     }
 
-    /// @param numbers counts the commands of the location
+    /// Runs one connection until `endNanos`.
+    ///
+    /// @param numbers the counter that numbers the commands of the location
     private List<Recorded> converse(int location, int connection, AtomicLong numbers, long endNanos)
             throws InterruptedException {
         List<Item> items = itemsOf(location, connection);
         Item hot = hotItem();
         RandomGenerator random = new SplittableRandom();
         List<Recorded> recorded = new ArrayList<>();
-        // Reads and writes each take turns over the keys, so that both meet all leaders equally often.
+        // Reads and writes cycle through the keys separately, so that both reach all leaders equally often.
         int reads = connection;
         int writes = connection;
         try (Client client = bed.client(location)) {

@@ -23,17 +23,19 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/// Measures the protocols while the network and all nodes work.
+/// Measures the throughput, cost, read freshness and latency of each protocol, and its behaviour under contention.
+/// [Lab] runs these measurements before it injects faults.
 final class Measurements {
 
     private static final List<Integer> AGES_MILLIS = List.of(0, 5, 10, 20, 50, 100, 200, 400);
     private static final List<Double> CONTENTION_PERCENTS = List.of(0.0, 10.0, 50.0, 100.0);
     private static final double MILLIS_PER_SECOND = 1_000;
 
-    /// Time for the work that follows a reply, in addition to some round trips.
+    /// The time to wait, in addition to two round trips, for the background work that follows a reply.
     private static final long SETTLE_MILLIS = 100;
 
-    /// Messages that nodes also send when no client does anything, besides heartbeats.
+    /// The messages, other than heartbeats, that nodes send even when no client is active. They do not count as the
+    /// cost of a command.
     private static final Set<MessageKind> BACKGROUND = EnumSet.of(
             MessageKind.GOSSIP_SUMMARY,
             MessageKind.GOSSIP_DIGEST,
@@ -55,20 +57,21 @@ final class Measurements {
         this.locations = bed.network().size();
     }
 
-    /// How many steps [#run] reports.
+    /// Returns the number of progress steps that [#run] reports.
     static int steps(int protocols) {
         return 4 * protocols + 1 + CONTENTION_PERCENTS.size();
     }
 
     List<LabResult.OfProtocol> run() throws IOException, InterruptedException {
-        // Without delays the warm-up runs more commands, and the preferred leaders win their elections.
+        // Warm up before adding the network delays. More commands run that way, and the preferred leaders win their
+        // elections.
         for (Protocol protocol : protocols) {
             progress.step("warming up " + protocol.word());
             Load.full(bed, protocol).fill();
             var _ = Load.full(bed, protocol).run(durations.warmUp());
         }
         bed.network().applyTo(bed.cluster().proxy());
-        // Full load comes first, so that the nodes learn the new round trips.
+        // Measure at full load first, so that the nodes learn the new round-trip times.
         List<FullLoad> fullLoads = new ArrayList<>();
         for (Protocol protocol : protocols) {
             progress.step("throughput of " + protocol.word());
@@ -138,7 +141,8 @@ final class Measurements {
             double conflicts = protocol.isLeaderless()
                     ? count(reads, read -> read.values().size() > 1)
                     : retries(protocol, node) - retriesBefore.get(node);
-            // Each connection is busy all the time, also while it waits for its last reply after the end.
+            // Each connection is always busy, even while it waits for its last reply after the end of the run. So the
+            // sum of the latencies gives the real duration.
             double seconds = here.stream().mapToDouble(Recorded::millis).sum()
                     / MILLIS_PER_SECOND
                     / bed.mix().connections();
@@ -151,7 +155,7 @@ final class Measurements {
         return new FullLoad(Math.min(100, cpuPercent), found);
     }
 
-    /// How often a node has repeated a step because of another command on the same key.
+    /// Returns how often a node has retried a step because of a conflicting command on the same key.
     private double retries(Protocol protocol, int node) throws IOException, InterruptedException {
         return switch (protocol) {
             case PAXOS -> bed.inspector().metric(node, "murmur_paxos_conflicts_total");
@@ -165,7 +169,8 @@ final class Measurements {
         return commands.stream().filter(filter).count();
     }
 
-    /// Runs each location alone, so that all traffic and all syncs are its own.
+    /// Measures the messages, bytes and syncs per command. Runs one location at a time, so that all traffic and all
+    /// syncs belong to that location.
     private List<LabResult.Cost> costs(Protocol protocol) throws IOException, InterruptedException {
         List<LabResult.Cost> costs = new ArrayList<>();
         settle();
@@ -205,7 +210,8 @@ final class Measurements {
                 .reduce(0L, Long::sum);
     }
 
-    /// Writes at each location, and reads at each other one after a pause.
+    /// Measures how soon a write becomes visible. Writes at each location, and reads at each other location after
+    /// increasing delays.
     private List<LabResult.Point> freshness(Protocol protocol) throws IOException, InterruptedException {
         int pairs = locations * (locations - 1);
         List<Map<Integer, Boolean>> seen = Parallel.times(2 * pairs, number -> {
@@ -227,7 +233,8 @@ final class Measurements {
         return points;
     }
 
-    /// An age is missing if its write or its read has failed, because that says nothing about staleness.
+    /// Returns, for each delay in milliseconds, whether a read after that delay saw the write. A delay is left out
+    /// if its write or read failed, because a failure says nothing about staleness.
     private Map<Integer, Boolean> seenAtEachAge(Item item, int writeAt, int readAt)
             throws IOException, InterruptedException {
         Map<Integer, Boolean> seen = new HashMap<>();
@@ -246,7 +253,8 @@ final class Measurements {
         return seen;
     }
 
-    /// All protocols run at the same time.
+    /// Measures one protocol with `percent` of the commands on the hot key. All protocols are measured at the same
+    /// time.
     private LabResult.Contended contended(Protocol protocol, double percent) throws IOException, InterruptedException {
         Mix mix = bed.mix().withContention(percent);
         List<Recorded> all = Load.light(bed, protocol, mix, 0).run(durations.contention());

@@ -1,10 +1,11 @@
 package io.murmur.lab;
 
-/// The user's workload.
+/// The workload that the user has described with the options of the lab.
 ///
-/// @param contentionPercent the share of commands that go to one hot key. All others go to keys of their own connection
-/// @param connections per location, when throughput is measured
-/// @param key the name of the keys, after their namespace and tag
+/// @param contentionPercent the share of commands that go to one hot key. All other commands use keys that belong to
+///     their connection
+/// @param connections the number of connections per location during the throughput measurement
+/// @param key the base name of the keys, which follows their namespace and hash tag
 public record Mix(double readPercent, int valueBytes, double contentionPercent, int connections, String key) {
 
     Mix withContention(double percent) {
@@ -15,8 +16,8 @@ public record Mix(double readPercent, int valueBytes, double contentionPercent, 
         return new Mix(percent, valueBytes, contentionPercent, connections, key);
     }
 
-    /// Whether the command with this number reads. Reads are spread evenly, so that even few commands have the
-    /// share.
+    /// Returns whether the command with this number is a read. Reads are spread evenly, so that even a short run
+    /// has the requested share.
     boolean isRead(long number) {
         return Math.round((number + 1) * readPercent / 100) > Math.round(number * readPercent / 100);
     }

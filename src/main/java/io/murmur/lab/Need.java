@@ -5,7 +5,8 @@ import io.murmur.lab.probe.Protocol;
 import java.util.Locale;
 import java.util.Set;
 
-/// What an application requires of its protocol. No measurement can tell that.
+/// The guarantees that an application needs from its protocol. The user states them with `--needs`, because they
+/// cannot be measured.
 public enum Need {
     CACHE("a cache, whose reads may be stale", Protocol.values()),
     DURABILITY(

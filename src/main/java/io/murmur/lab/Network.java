@@ -5,12 +5,12 @@ import io.murmur.lab.proxy.LinkQuality;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The locations of the nodes, and the links between them.
+/// The simulated network: the locations of the nodes, and the quality of the links between them.
 ///
-/// @param name of the profile or the file
-/// @param roundTripMillis between each two locations, by their indexes
-/// @param jitterMillis the most by which a round trip is longer or shorter
-/// @param lossPercent of packets
+/// @param name the name of the profile or file
+/// @param roundTripMillis the round-trip time between each pair of locations, by their indexes
+/// @param jitterMillis the maximum deviation of a round trip, in either direction
+/// @param lossPercent the share of packets that are lost
 public record Network(
         String name,
         List<String> locations,
@@ -18,7 +18,8 @@ public record Network(
         double jitterMillis,
         double lossPercent) {
 
-    /// Nodes resend requests and suspect each other on slower links, so the lab would measure their timeouts.
+    /// The longest supported round-trip time. On slower links, nodes resend requests and suspect each other of
+    /// having failed, so the lab would measure their timeouts.
     static final double ROUND_TRIP_MILLIS_MAX = 500;
 
     public static final String PROFILES = "room, zones, europe, usa, atlantic";
@@ -28,10 +29,10 @@ public record Network(
         roundTripMillis = roundTripMillis.stream().map(List::copyOf).toList();
     }
 
-    /// A built-in profile; null if there is none with this name.
+    /// Returns the built-in profile with this name, or null if there is none.
     ///
-    /// The figures of regions are mean pings between AWS regions in June 2020, published with the fantoch framework
-    /// (`vitorenesduarte/fantoch`, `latency_aws`).
+    /// The times between regions are mean ping times between AWS regions in June 2020, published with the fantoch
+    /// framework (`vitorenesduarte/fantoch`, `latency_aws`).
     public static @Nullable Network profile(String name) {
         return switch (name) {
             case "room" -> of(name, List.of("rack A", "rack B", "rack C"), 0, 0, 0);
@@ -65,7 +66,7 @@ public record Network(
         return roundTripMillis.get(one).get(other);
     }
 
-    /// The time until a node has answers from a majority, itself included.
+    /// Returns the time until a node has replies from a majority, counting the node itself.
     double toMajority(int node) {
         return roundTripMillis.get(node).stream().sorted().toList().get(size() / 2);
     }

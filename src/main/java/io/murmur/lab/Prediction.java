@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/// The latency that round trips alone give a command. The client is beside its node.
+/// Predicts the latency of a command from the round-trip times alone. It assumes that the client is at the same
+/// location as its node.
 final class Prediction {
 
     private static final double HEDGE_MILLIS =
@@ -18,11 +19,11 @@ final class Prediction {
         this.network = network;
     }
 
-    /// The time of a command, in milliseconds. A Paxos write is taken to need one round, because the same proposer
-    /// has written the key before.
+    /// Returns the predicted latency of a command in milliseconds. A Paxos write is assumed to need one round,
+    /// because the same proposer has written the key before.
     ///
-    /// @param leaders of the command's keys, in the order of their Raft groups
-    /// @param replicas of its first key, in their order
+    /// @param leaders the leaders of the command's keys, in the order of their Raft groups
+    /// @param replicas the replicas of the command's first key, in the order of the partition map
     double millis(Protocol protocol, boolean isWrite, int client, List<Integer> leaders, List<Integer> replicas) {
         double slowest = leaders.stream()
                 .mapToDouble(leader -> through(client, leader))
@@ -39,7 +40,7 @@ final class Prediction {
         };
     }
 
-    /// The mean over all clients of a command that this node orders.
+    /// Returns the mean latency over all client locations if this node is the leader.
     double meanThrough(int leader) {
         return IntStream.range(0, network.size())
                 .mapToDouble(client -> through(client, leader))
@@ -47,7 +48,8 @@ final class Prediction {
                 .orElse(0);
     }
 
-    /// A read asks the first replicas in their order, not the nearest ones. It asks the others if those are slow.
+    /// Returns the latency of a quorum read. The read asks the replicas in the order of the partition map, not the
+    /// nearest ones. It asks the remaining replicas only if the first ones are slow.
     private double quorumRead(int client, List<Integer> replicas) {
         double asked = replicas.stream()
                 .filter(replica -> replica != client)
@@ -58,7 +60,7 @@ final class Prediction {
         return Math.min(asked, HEDGE_MILLIS + network.toMajority(client));
     }
 
-    /// To the leader and back, and from the leader to a majority and back.
+    /// Returns the round trip from the client to the leader plus the round trip from the leader to a majority.
     private double through(int client, int leader) {
         return network.roundTrip(client, leader) + network.toMajority(leader);
     }

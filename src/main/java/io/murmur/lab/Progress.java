@@ -2,7 +2,7 @@ package io.murmur.lab;
 
 import java.io.PrintWriter;
 
-/// Shows how far the lab is: as a bar on a terminal, and otherwise as a line for each step. Not thread-safe.
+/// Shows the progress of the lab: as a bar on a terminal, and otherwise as one line for each step. Not thread-safe.
 public final class Progress {
 
     private static final int WIDTH = 24;
@@ -19,7 +19,7 @@ public final class Progress {
         this.steps = steps;
     }
 
-    /// The next step begins.
+    /// Reports that the next step has begun.
     void step(String text) {
         int filled = WIDTH * done / steps;
         done++;

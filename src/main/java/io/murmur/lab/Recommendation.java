@@ -4,13 +4,13 @@ import io.murmur.lab.probe.Protocol;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The protocol to use for a need.
+/// The protocol that the [Advisor] recommends for a [Need].
 ///
-/// @param protocol null if none of those that were measured meets the need
-/// @param reasons sentences
-/// @param hocon the configuration of a namespace `app`; null without a protocol, as is `plan`
-/// @param plan the commands that add that namespace to a running cluster
-/// @param alternatives the choice for each other need
+/// @param protocol the recommended protocol; null if no measured protocol meets the need
+/// @param reasons the sentences that explain the choice
+/// @param hocon the configuration of a namespace `app` with this protocol; null if there is no protocol
+/// @param plan the commands that add that namespace to a running cluster; null if there is no protocol
+/// @param alternatives the best protocol for each other need
 record Recommendation(
         Need need,
         @Nullable Protocol protocol,
@@ -19,6 +19,8 @@ record Recommendation(
         @Nullable String plan,
         List<Alternative> alternatives) {
 
-    /// @param description of the need
+    /// The best protocol for another need.
+    ///
+    /// @param description a description of that need
     record Alternative(Need need, String description, Protocol protocol, double meanMillis) {}
 }

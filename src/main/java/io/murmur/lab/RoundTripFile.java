@@ -18,10 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Reads a file with a line for each pair of locations: two names and the round trip between them in milliseconds.
+/// Reads the file of `--round-trips`. Each line has the names of two locations and the round-trip time between them
+/// in milliseconds.
 ///
-/// Fields are separated by tabs, semicolons, commas or spaces, so a spreadsheet can save the file. The first line may
-/// be a header, and `#` starts a comment. If both directions of a pair are given, their mean counts.
+/// Fields are separated by tabs, semicolons, commas or spaces, so the file can be exported from a spreadsheet. The
+/// first line may be a header, and `#` starts a comment. If both directions of a pair are given, their mean is used.
 public final class RoundTripFile {
 
     private static final int LOCATIONS_MIN = 3;
@@ -100,7 +101,7 @@ public final class RoundTripFile {
         }
     }
 
-    /// Spreadsheets quote fields, and add empty ones at the end of a line.
+    /// Splits a line into fields. Removes the quotes and the empty trailing fields that spreadsheets add.
     private static List<String> fieldsOf(String line) {
         String separator =
                 Stream.of("\t", ";", ",").filter(line::contains).findFirst().orElse(" ");

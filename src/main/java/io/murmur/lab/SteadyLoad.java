@@ -16,8 +16,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/// Sends commands of one protocol from each location at a fixed rate, without waiting for earlier replies. So an outage
-/// affects every command that was due during it.
+/// An open-loop load generator for one protocol. It sends commands from each location at a fixed rate, without
+/// waiting for earlier replies. An outage therefore affects every command that was due during it.
 final class SteadyLoad {
 
     static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(125);
@@ -30,7 +30,7 @@ final class SteadyLoad {
 
     /// Starts the load. Every second command is a read.
     ///
-    /// @param items shared by all locations
+    /// @param items the items to read and write, which all locations share
     SteadyLoad(Testbed bed, List<Item> items, long startNanos, ExecutorService threads) {
         this.bed = bed;
         this.items = List.copyOf(items);
@@ -39,7 +39,7 @@ final class SteadyLoad {
                 .forEach(at -> locations.add(threads.submit(() -> run(at, startNanos))));
     }
 
-    /// Leaves the earlier keys alone from now on.
+    /// Switches to other items. The previous items get no further commands.
     void switchTo(List<Item> others) {
         items = List.copyOf(others);
     }
@@ -48,7 +48,8 @@ final class SteadyLoad {
         isStopped = true;
     }
 
-    /// Waits for the last replies after [#stop]. Returns the commands of each location, one for each tick.
+    /// Waits for the last replies, and returns the commands of each location, one for each tick. Call [#stop]
+    /// first.
     List<List<Recorded>> recorded() throws IOException, InterruptedException {
         List<List<Recorded>> all = new ArrayList<>();
         for (Future<List<Recorded>> location : locations) {
@@ -64,7 +65,8 @@ final class SteadyLoad {
             Pause.until(startNanos + tick * TICK_NANOS);
             boolean isWrite = tick % 2 == 0;
             List<Item> shared = items;
-            // Locations write different keys at a time, and each reads what the next one has just written.
+            // At any moment, the locations write different keys. Each location reads the key that the next location
+            // has just written.
             int writer = isWrite ? location : location + 1;
             Item item = shared.get(
                     (tick / 2 + writer * shared.size() / bed.network().size()) % shared.size());

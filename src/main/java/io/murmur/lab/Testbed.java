@@ -26,10 +26,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The running cluster of the lab: a node at each location, each with a replica of every key. Thread-safe.
+/// The running cluster of the lab. It has one node at each location, and every node has a replica of every key.
+/// Thread-safe.
 final class Testbed implements AutoCloseable {
 
-    /// Few, so that all leaders are elected within the warm-up.
+    /// The partitions of the cluster. There are only a few, so that all leaders are elected during the warm-up.
     static final Partitions PARTITIONS = new Partitions(16);
 
     private static final long READY_NANOS = TimeUnit.MINUTES.toNanos(2);
@@ -44,9 +45,9 @@ final class Testbed implements AutoCloseable {
     private volatile List<List<Integer>> replicas = List.of();
     private volatile List<Integer> preferredLeaders = List.of();
 
-    /// Writes the configurations. It starts nothing yet.
+    /// Writes the configuration files. The nodes are not started until [#start] is called.
     ///
-    /// @param program a command that runs the program `murmur` with the arguments appended to it
+    /// @param program the command that runs `murmur`, to which arguments are appended
     Testbed(Path folder, Network network, Mix mix, List<String> program, Map<String, String> environment)
             throws IOException {
         this.network = network;
@@ -97,7 +98,7 @@ final class Testbed implements AutoCloseable {
                 .allMatch(member -> member.reachable() && member.answers());
     }
 
-    /// Fails if a node has ended, since all further figures would be wrong.
+    /// Fails if a node has exited, because all further measurements would be wrong.
     void requireRunning() throws IOException {
         for (int node = 0; node < network.size(); node++) {
             if (!cluster.isAlive(node)) {
@@ -132,13 +133,13 @@ final class Testbed implements AutoCloseable {
         return new Client(location, cluster.nodes().get(location), mix.valueBytes());
     }
 
-    /// A value that no other write has.
+    /// Returns a value that no other write uses.
     String nextValue() {
         return "v" + lastValue.incrementAndGet();
     }
 
-    /// An item of a series. Consecutive numbers take turns over the nodes that lead their keys, and the two keys of
-    /// a commit protocol have different leaders.
+    /// Returns the item with this number in a named series. Consecutive numbers have different preferred leaders,
+    /// in round-robin order. The two keys of an item for a commit protocol have different leaders.
     Item item(Protocol protocol, String series, int number) {
         int size = network.size();
         String name = mix.key() + "-" + series + number;
@@ -156,12 +157,13 @@ final class Testbed implements AutoCloseable {
         return Item.keyIn(partitions.get(turn % partitions.size()), PARTITIONS, protocol.word(), name);
     }
 
-    /// The replicas of a key, in the order in which nodes ask them.
+    /// Returns the replicas of a key, in the order in which nodes query them.
     List<Integer> replicasOf(String key) {
         return replicas.get(PARTITIONS.of(Key.of(key)));
     }
 
-    /// The node that orders the commands on a key: its leader, or its Paxos proposer. The key must have been used.
+    /// Returns the node that orders the commands on a key: its Raft leader or its Paxos proposer. The key must have
+    /// been used before.
     int leaderOf(Protocol protocol, String key) throws IOException, InterruptedException {
         int leader = protocol.isLeaderless() || protocol == Protocol.PAXOS
                 ? -1
@@ -169,7 +171,7 @@ final class Testbed implements AutoCloseable {
         return leader >= 0 ? leader : preferredLeaders.get(PARTITIONS.of(Key.of(key)));
     }
 
-    /// The processor time of the nodes and of this process.
+    /// Returns the total CPU time that the nodes and this process have used.
     long cpuNanos() {
         Duration own = ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
         return cluster.children().stream()

@@ -25,7 +25,7 @@ export class Chart {
     darkMode.addEventListener("change", this.redraw);
   }
 
-  /** @param points each has a time in seconds, and a value for each series or null if there was no measurement */
+  /** @param points the points, each with a time in seconds and a value per series (null if not measured) */
   set(points) {
     this.points = points;
     if (this.plot) this.plot.setData(this.columns());

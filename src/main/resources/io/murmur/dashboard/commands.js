@@ -1,4 +1,4 @@
-// The hot keys and slow commands of the clients of this node.
+// Shows the hot keys and the slow commands of this node's clients.
 
 import { delayBar, PARTS, totalOf } from "./delay.js";
 import { bar, card, code, empty, html, keyLink, legend, muted, table } from "./dom.js";

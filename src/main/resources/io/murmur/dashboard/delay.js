@@ -1,4 +1,4 @@
-// The three parts of a delay.
+// Shows the three parts of a command's latency: network, processing and waiting.
 
 import { bar } from "./dom.js";
 import { duration } from "./format.js";
@@ -13,7 +13,7 @@ export const partsOf = (delay) => PARTS.map(([part]) => delay[`${part}Seconds`])
 
 export const totalOf = (delay) => partsOf(delay).reduce((a, b) => a + b);
 
-/** A bar whose full width stands for `longest` seconds. */
+/** Returns a bar whose full width stands for `longest` seconds. */
 export function delayBar(delay, longest) {
   const seconds = partsOf(delay);
   const title = PARTS.map(([part], at) => `${part} ${duration(seconds[at])}`).join(", ");
@@ -25,7 +25,7 @@ export function delayBar(delay, longest) {
 
 export const rateOf = (loads) => loads.reduce((sum, load) => sum + load.perSecond, 0);
 
-/** The mean of each part over several loads; null if they have no commands. */
+/** Returns the mean of each part over several loads, or null if they have no commands. */
 export function meanPartsOf(loads) {
   const total = rateOf(loads);
   const mean = (at) => loads.reduce((sum, load) => sum + partsOf(load.mean)[at] * load.perSecond, 0) / total;

@@ -27,7 +27,7 @@ export function show(container, ...children) {
   const next = fill(container.cloneNode(false), {}, children);
   const selection = getSelection();
   const isSelected = !selection.isCollapsed && container.contains(selection.anchorNode);
-  // A status must never be out of date.
+  // A status element is replaced even if its text is selected, because it must never be out of date.
   if ((isSelected && container.role !== "status") || next.isEqualNode(container)) return;
   const scrolled = [...container.querySelectorAll(".scroll")].map((box) => box.scrollLeft);
   container.replaceChildren(...next.childNodes);
@@ -37,7 +37,7 @@ export function show(container, ...children) {
 export const card = (title, note, ...content) =>
   html("section", { class: "card" }, html("h2", {}, title), note ? html("p", { class: "note" }, note) : null, content);
 
-/** A column whose title ends with "#" holds numbers. */
+/** Builds a table. A column whose title ends with "#" holds numbers. */
 export function table(titles, rows) {
   const kind = (at) => (titles[at].endsWith("#") ? "number" : null);
   const label = (at) => titles[at].replace(/#$/, "");
@@ -60,7 +60,7 @@ export const problem = (error) => html("p", { class: "problem" }, error.message)
 export const tile = (label, value, note) =>
   html("div", { class: "tile" }, html("span", {}, label), html("strong", {}, value), html("small", {}, note));
 
-/** A horizontal bar. Each part is a class and a share of the full width. */
+/** Builds a horizontal bar. Each part is a CSS class and a share of the full width. */
 export const bar = (title, parts) =>
   html(
     "div",
@@ -75,7 +75,7 @@ export const legend = (entries) =>
     entries.map(([kind, text]) => html("span", {}, html("i", { class: kind }), text)),
   );
 
-/** A link to the explanation of a key. The name has `\xNN` for bytes that are not printable. */
+/** Builds a link to the explanation of a key. The name uses `\xNN` for bytes that are not printable. */
 export const keyLink = (name, database = 0) =>
   name === ""
     ? muted("(empty key)")

@@ -1,4 +1,4 @@
-// Formats numbers and times for people.
+// Formats numbers and times for display.
 
 const UNITS = ["B", "KiB", "MiB", "GiB", "TiB", "PiB"];
 
@@ -29,7 +29,7 @@ export function age(seconds) {
   return `${Math.floor(whole / 86400)} d ${Math.floor((whole % 86400) / 3600)} h`;
 }
 
-/** In the time zone of the browser, with the date unless it is today. */
+/** Formats a time in the browser's time zone, with the date unless it is today. */
 export function time(moment) {
   const date = new Date(moment);
   const clock = date.toLocaleTimeString("en-GB");

@@ -1,13 +1,13 @@
-// What each replica knows of one key.
+// Shows what each replica knows about one key.
 
 import { badge, card, code, empty, html, muted, problem, show, table, tile } from "./dom.js";
 import { bytes, count, time } from "./format.js";
 import { get } from "./node.js";
 
-/** The node waits for silent replicas before it answers. */
+/** The timeout is long, because the node waits for unresponsive replicas before it replies. */
 const TIMEOUT_MILLIS = 30000;
 
-/** The bytes of a name in which `\xNN` stands for one byte, as the node shows keys. */
+/** Returns the bytes of a key name. `\xNN` stands for one byte, as in the keys that the node shows. */
 function hexOf(name) {
   const hexOfText = (text) =>
     [...new TextEncoder().encode(text)].map((byte) => byte.toString(16).padStart(2, "0")).join("");

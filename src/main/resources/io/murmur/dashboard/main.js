@@ -1,6 +1,6 @@
-// Polls the node, shows its health, and passes the results to the view that the address names.
+// Polls the node, shows its health, and passes the results to the view that the URL selects.
 //
-// A view is a function of the parameters in the address. It returns its `element`, and an `update` function that is
+// A view is a function of the URL's parameters. It returns its `element`, and an `update` function that is
 // called after each poll with the overview and the earlier loads. It may also return a `close` function.
 
 import { commandsView } from "./commands.js";
@@ -15,7 +15,7 @@ import { ringView } from "./ring.js";
 
 const POLL_MILLIS = 2000;
 const HISTORY_POINTS = 150;
-/** After a longer pause between two polls, the charts show a gap. */
+/** If two polls are further apart than this, the charts show a gap. */
 const GAP_SECONDS = 8;
 
 const VIEWS = new Map([
@@ -68,7 +68,7 @@ function remember({ sampledSeconds, loads }) {
   history.splice(0, history.length - HISTORY_POINTS);
 }
 
-/** A view whose own request is slow delays neither the polls nor the next view. */
+/** Updates the current view. A slow request of the view delays neither the polls nor the next view. */
 async function updateView() {
   const current = view;
   if (!overview || updating === current) return;

@@ -1,4 +1,4 @@
-// Each namespace with its protocol, its leaders, and where the time of its commands goes.
+// Shows each namespace with its protocol, its leaders and the latency breakdown of its commands.
 
 import { delayBar, PARTS, totalOf } from "./delay.js";
 import { badge, card, empty, html, legend, muted, show, table } from "./dom.js";

@@ -1,19 +1,19 @@
-// Requests to the node that has served this page.
+// Sends requests to the node that served this page.
 
 const TIMEOUT_MILLIS = 5000;
 const PROBE_MILLIS = 1000;
 
-// Browsers refuse an address with a user and a password, which a relative one would inherit from the page.
+// Build absolute URLs. A relative URL would inherit the page's credentials, and browsers refuse to fetch it.
 const urlOf = (path) => new URL(path, location.origin + location.pathname);
 
-/** A request also times out while the browser waits for a password. The health needs none. */
+/** Explains a failed request. A password prompt also causes a timeout, so probe a path that needs no login. */
 const reasonOfSilence = () =>
   fetch(urlOf("health/live"), { signal: AbortSignal.timeout(PROBE_MILLIS) }).then(
     () => "The node is running, but has not answered. If it needs a password now, reload the page to log in.",
     () => "The node does not answer.",
   );
 
-/** Returns the JSON document at a path. Otherwise it throws an error whose message is for the user. */
+/** Returns the JSON document at a path. On failure, throws an error with a message for the user. */
 export async function get(path, timeoutMillis = TIMEOUT_MILLIS) {
   let response;
   let text;
@@ -27,5 +27,5 @@ export async function get(path, timeoutMillis = TIMEOUT_MILLIS) {
   return JSON.parse(text);
 }
 
-/** The dashboard of another member; null if its address is unknown. */
+/** Returns the dashboard URL of another member, or null if its address is unknown. */
 export const dashboardOf = (member) => (member.httpDoor ? `${location.protocol}//${member.httpDoor}/` : null);

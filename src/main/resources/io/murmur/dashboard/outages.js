@@ -1,11 +1,11 @@
-// When this node could not reach others, and how the replicas converged afterwards.
+// Shows when this node could not reach others, and how the replicas converged afterwards.
 
 import { badge, card, code, empty, html, legend, muted, table } from "./dom.js";
 import { bytes, count, duration, plural, time } from "./format.js";
 import { get } from "./node.js";
 import { polledView } from "./polled.js";
 
-/** The node reads the rows of all conflicting keys for each request. */
+/** Refresh rarely, because the node reads the rows of all conflicting keys for each request. */
 const REFRESH_MILLIS = 5000;
 const SPAN_MILLIS_MIN = 60000;
 
@@ -49,7 +49,7 @@ function outcomeOf(cut) {
 }
 
 function content({ node, at, cuts: all }) {
-  // Every start begins without contact, which matters only if it lasts or writes were missed.
+  // Every node start is recorded as an outage. Show it only if it has not ended or writes were missed.
   const cuts = all.filter((cut) => !cut.sinceStart || !cut.until || cut.objects > 0);
   if (cuts.length === 0) return card("Outages", null, empty(`${node} remembers no outage.`));
   const rows = cuts.map((cut) => [
@@ -65,7 +65,7 @@ function content({ node, at, cuts: all }) {
   return [
     card(
       "Outages",
-      `When ${node} could not reach another node. Each node records only its own.`,
+      `When ${node} could not reach another node. Each node records only its own outages.`,
       timeline(cuts, Date.parse(at)),
     ),
     card(

@@ -1,4 +1,4 @@
-// The nodes, the links between them, and the load of this node.
+// Shows the nodes, the links between them, and the load of this node.
 
 import { Chart } from "./chart.js";
 import { meanPartsOf, PARTS, rateOf } from "./delay.js";
@@ -6,9 +6,9 @@ import { badge, card, html, muted, show, table, tile } from "./dom.js";
 import { age, bytes, count, duration, plural, rate } from "./format.js";
 import { dashboardOf } from "./node.js";
 
-/** Older gossip counts as stale. */
+/** Gossip that is older than this counts as stale. */
 const FRESH_SECONDS = 15;
-/** Gossip has the round trips to only some nodes of a large cluster, and the matrix would be unreadable. */
+/** A larger cluster gets no link matrix: it would be unreadable, and gossip has only some of its round trips. */
 const MATRIX_NODES_MAX = 12;
 
 const isStale = (member) => !member.self && (!member.reachable || member.heard.ageSeconds > FRESH_SECONDS);
@@ -102,7 +102,7 @@ export function overviewView() {
       const rows = status.members.map((member) => nodeRow(member, status.node));
       show(
         tables,
-        card("Nodes", "A name leads to the dashboard of that node.", table(titles, rows)),
+        card("Nodes", "Click a name to open the dashboard of that node.", table(titles, rows)),
         links(status.members),
       );
       const byKind = (loads) => [false, true].map((writes) => rateOf(loads.filter((load) => load.writes === writes)));

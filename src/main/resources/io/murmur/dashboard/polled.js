@@ -1,10 +1,10 @@
-// A view that makes requests of its own.
+// Builds a view that polls the node with its own requests.
 
 import { card, html, problem, show } from "./dom.js";
 
 /**
- * @param title of the card that shows an error
- * @param refreshMillis the least time between two requests
+ * @param title the title of the card that shows an error
+ * @param refreshMillis the minimum time between two requests
  * @param load takes the overview, and returns a promise of the content
  */
 export function polledView(title, refreshMillis, load) {

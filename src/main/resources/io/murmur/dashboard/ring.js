@@ -1,4 +1,4 @@
-// The partitions with their replicas, and the plan that moves them.
+// Shows the partitions with their replicas, and the plan that moves them.
 
 import { badge, bar, card, empty, html, svg, table, tile } from "./dom.js";
 import { age, bytes, count, plural } from "./format.js";
@@ -8,7 +8,7 @@ import { polledView } from "./polled.js";
 const COLORS = 8;
 const OUTER_RADIUS = 96;
 const RINGS_WIDTH = 44;
-/** The partition map is large and changes rarely, and a draft is planned anew for each request. */
+/** Refresh rarely: the partition map is large and seldom changes, and each request recomputes the draft. */
 const REFRESH_MILLIS = 5000;
 
 function arc(from, to, radius) {
@@ -17,7 +17,7 @@ function arc(from, to, radius) {
   return `M${point(from)} A${radius} ${radius} 0 0 1 ${point(middle)} A${radius} ${radius} 0 0 1 ${point(to)}`;
 }
 
-/** Consecutive partitions that have the same node as their replica number `place`. */
+/** Returns the runs of consecutive partitions that have the same node as their replica number `place`. */
 function runsOf(partitions, place) {
   const runs = [];
   for (const { partition, owners } of partitions) {

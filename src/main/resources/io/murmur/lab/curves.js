@@ -7,7 +7,7 @@ const HEIGHT = 250;
 const colorOf = (element) => getComputedStyle(element).getPropertyValue("--color").trim();
 const variable = (name) => getComputedStyle(document.documentElement).getPropertyValue(`--${name}`).trim();
 
-/** Steps of 1, 2 and 5 that cover a range, for a logarithmic axis. */
+/** Returns the ticks of a logarithmic axis that cover a range, in steps of 1, 2 and 5. */
 function logSteps(min, max) {
   const all = [-2, -1, 0, 1, 2, 3, 4].flatMap((power) => [1, 2, 5].map((digit) => digit * 10 ** power));
   const from = Math.max(
@@ -24,15 +24,15 @@ function logSteps(min, max) {
 }
 
 /**
- * The values of x are spaced evenly, whatever their size.
+ * Draws the chart. The x values are spaced evenly, regardless of their size.
  *
- * @param lines each has the name of a protocol, and points with x and y
- * @param isLogarithmic whether the axis of y is; otherwise it shows percentages
+ * @param lines the lines to draw, each with the name of a protocol and its points (x, y)
+ * @param isLogarithmic whether the y axis is logarithmic. If not, it shows percentages
  */
 export function curves(lines, xTitle, formatX, formatY, isLogarithmic) {
   const xs = [...new Set(lines.flatMap(({ points }) => points.map(({ x }) => x)))].sort((a, b) => a - b);
   const ys = lines.flatMap(({ points }) => points.map(({ y }) => y));
-  if (xs.length < 2) return html("p", { class: "empty" }, "This run has too few such commands.");
+  if (xs.length < 2) return html("p", { class: "empty" }, "This run has too few samples for this chart.");
   const steps = isLogarithmic ? logSteps(Math.min(...ys), Math.max(...ys)) : [0, 25, 50, 75, 100];
   const canvas = html("div", { class: "curves" });
   const key = legend(lines.map(({ protocol }) => [protocol, protocol]));

@@ -1,4 +1,4 @@
-// What happened to each protocol during a fault.
+// Shows how each protocol behaved during a fault.
 
 import { badge, card, code, html, legend, muted, svg, table } from "dom";
 import { count, duration } from "format";
@@ -11,7 +11,7 @@ const MARKS = new Map([
 ]);
 const AXIS_SECONDS = 5;
 
-/** One rectangle for each run of equal outcomes. */
+/** Draws one rectangle for each run of commands with the same outcome. */
 function strip(timeline, ticks) {
   const runs = [...timeline.matchAll(/(.)\1*/g)].map((run) =>
     svg("rect", { class: MARKS.get(run[1])[0], x: run.index, width: run[0].length, height: 1 }),

@@ -67,12 +67,12 @@ function roundTrips() {
   matrix.classList.add("matrix");
   return card(
     "Round trips",
-    "Each client is beside the node of its location. Each node has a replica of every key.",
+    "Each client is at the same location as its node. Each node has a replica of every key.",
     matrix,
   );
 }
 
-/** A row for each protocol and location. */
+/** Returns a table with one row for each protocol and location. */
 function byLocation(titles, cellsOf) {
   const rows = protocols.flatMap((one) =>
     one.locations.map((at, index) => [
@@ -144,7 +144,7 @@ function graphs() {
     "div",
     { class: "columns thirds" },
     card(
-      "The tail of writes",
+      "Tail latency of writes",
       "Latency at low load, all locations together.",
       curves(
         lines((one) => one.tail),

@@ -1,4 +1,4 @@
-// Requests to the process of `murmur dev`, which has served this page.
+// Sends requests to the `murmur dev` process that served this page.
 
 import { get } from "../dashboard/node.js";
 
@@ -6,7 +6,7 @@ const TIMEOUT_MILLIS = 10000;
 
 export const fetchState = () => get("playground/state", TIMEOUT_MILLIS);
 
-/** Carries out an action, and returns the reply. Otherwise it throws an error whose message is for the user. */
+/** Executes an action and returns the reply. On failure, throws an error with a message for the user. */
 export async function post(action, parameters = {}) {
   const request = { method: "POST", headers: { "Murmur-Playground": "1" } };
   const response = await fetch(`playground/${action}?${new URLSearchParams(parameters)}`, request).catch(() => {

@@ -3,10 +3,10 @@
 import { card, html, muted, problem, show } from "../dashboard/dom.js";
 import { STORIES } from "./stories.js";
 
-/** @param stage what steps use to act and to wait */
+/** @param stage the functions with which steps execute actions and wait for the cluster */
 export function guideCard(stage) {
   const content = html("div");
-  /** The story that is being told: its next step, what the last one said, and what steps remember. */
+  /** The current story, its next step, the last step's message, and the state that its steps share. */
   let telling = null;
 
   function button(text, kind, onClick, isDisabled = false) {

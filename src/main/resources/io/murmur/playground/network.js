@@ -1,4 +1,4 @@
-// The nodes and links. A click selects one, and shows what can be done to it.
+// Draws the nodes and links. A click selects a node or link and shows its actions.
 
 import { card, html, muted, show, svg } from "../dashboard/dom.js";
 
@@ -11,7 +11,7 @@ const LEVELS = { ready: "healthy", starting: "warning", killed: "failing", elsew
 const DELAYS = [100, 400];
 const FLIGHT_MILLIS = 650;
 
-/** A button whose click the view turns into an action. */
+/** Returns a button. The view executes the button's action when it is clicked. */
 export const actionButton = (text, action, parameters = {}, attributes = {}) =>
   html(
     "button",
@@ -107,7 +107,7 @@ export function networkCard() {
   return {
     element: card("Network", null, picture, controls, html("div", { class: "controls" }, heal)),
     update,
-    /** Shows a message on its way. */
+    /** Animates a message that travels between two nodes. */
     fly(from, to) {
       const frameAt = ([x, y]) => ({ transform: `translate(${x}px, ${y}px)`, opacity: 1 });
       dot.animate([frameAt(PLACES[from]), frameAt(PLACES[to])], FLIGHT_MILLIS);

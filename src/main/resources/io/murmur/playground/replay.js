@@ -17,7 +17,7 @@ const MEANINGS = {
   consensus: "Raft and Paxos: log entries and registers.",
 };
 
-/** The rows after these steps. */
+/** Returns the rows as they are after these steps. */
 function rowsAfter(before, steps) {
   const stored = (protocol, node) => steps.findLast((step) => step.protocol === protocol && step.to === node)?.replica;
   return before.map((row) => ({ ...row, cells: row.cells.map((cell, node) => stored(row.protocol, node) ?? cell) }));
@@ -50,7 +50,7 @@ export function replayCard(network, redraw) {
       ),
     );
     const waiting =
-      recovery.number === 0 ? "Break something and heal it. What follows is recorded here." : "Recording …";
+      recovery.number === 0 ? "Break something and heal it. The recovery is recorded here." : "Recording …";
     show(list, items.length > 0 ? html("ol", { class: "steps" }, items) : empty(waiting));
     show(
       caption,
@@ -106,7 +106,7 @@ export function replayCard(network, redraw) {
       state = next;
       draw();
     },
-    /** The rows at this point of the replay; null if none is running. */
+    /** Returns the rows at this point of the replay, or null if no replay is running. */
     rows: () => playing && rowsAfter(playing.before, playing.steps.slice(0, playing.at + 1)),
   };
 }

@@ -1,4 +1,4 @@
-// The key in each protocol, with a cell for each replica.
+// Shows the key in each protocol, with a cell for each replica.
 
 import { badge, card, code, empty, html, muted, show } from "../dashboard/dom.js";
 import { actionButton } from "./network.js";
@@ -54,11 +54,11 @@ export function replicasCard(act) {
   return {
     element: card(
       "Replicas",
-      "Each cell shows what that node has stored. Looking repairs nothing; Read and Write are client commands.",
+      "Each cell shows what that node has stored. Viewing repairs nothing; Read and Write are client commands.",
       grid,
       form,
     ),
-    /** @param rows those of the state, or of a replay */
+    /** @param rows the rows of the current state or of a replay */
     update(state, rows) {
       if (state.key !== key) name.value = key = state.key;
       if (rows.length === 0) {

@@ -1,5 +1,5 @@
-// The guided stories. Each step has the text of its button, and a function that carries it out and returns what
-// happened. That text is made from the cluster's replies, so a story never claims what did not happen.
+// The guided stories. Each step has the text of its button, and a function that executes it and describes what
+// happened. The description is built from the cluster's replies, so a story never claims what did not happen.
 
 import { isAgreed } from "./replicas.js";
 
@@ -9,7 +9,7 @@ const rowOf = (state, protocol) => state.rows.find((row) => row.protocol === pro
 const isReady = (state) => state.nodes.every((node) => node.state === "ready");
 const isSettled = (state) => isReady(state) && state.rows.every(isAgreed);
 
-/** Such as "acknowledged (tea-3)" or "refused (CLUSTERDOWN)". */
+/** Describes the outcome of a command, such as "acknowledged (tea-3)" or "refused (CLUSTERDOWN)". */
 function outcome({ outcome: kind, reply }) {
   const code = reply.match(/^[A-Z]{4,}/)?.[0];
   if (kind === "acknowledged") return "acknowledged";
@@ -20,7 +20,7 @@ async function write(stage, node, protocol) {
   return (await stage.act("write", { node, protocol })).command;
 }
 
-/** Repeats a write while a cluster that has just healed refuses it. */
+/** Retries a write while it is refused, which can happen just after the cluster has healed. */
 async function insist(stage, node, protocol) {
   await stage.until(async () => (await write(stage, node, protocol)).outcome === "acknowledged");
 }
@@ -39,7 +39,7 @@ function prepare(...protocols) {
   };
 }
 
-/** Waits until the node has noticed. Before that, its writes would end as unknown instead of being refused. */
+/** Waits until the node detects the cut. Until then, its writes would be unknown instead of refused. */
 async function isolate(stage, node) {
   await stage.act("isolate", { node });
   await stage.until((state) => state.nodes[node].reaches === 1);
@@ -101,7 +101,7 @@ const leaderCutOff = {
           NODES.find((node) => rowOf(state, "raft").cells[node]?.leader === state.nodes[node].name);
         memory.leader = leaderIn(await stage.until((state) => leaderIn(state) !== undefined));
         await isolate(stage, memory.leader);
-        return `${stage.nameOf(memory.leader)} led raft, and is now alone. An idle group elects nobody until a command needs a leader.`;
+        return `${stage.nameOf(memory.leader)} was the raft leader, and is now alone. An idle group holds no election until a command needs a leader.`;
       },
     },
     {

@@ -64,7 +64,7 @@ export function playgroundView() {
     );
   }
 
-  /** Returns a state from after the call. A slow earlier request never replaces a newer state. */
+  /** Returns a state that was fetched after this call. A slow earlier request never replaces a newer state. */
   async function refresh() {
     const request = ++requests;
     try {
@@ -109,7 +109,7 @@ export function playgroundView() {
         const now = await refresh();
         if (now && (await condition(now))) return now;
       }
-      throw new Error("The cluster has not reached the expected state. Try this step again, or start the story anew.");
+      throw new Error("The cluster has not reached the expected state. Try this step again, or restart the story.");
     },
   };
 
@@ -130,7 +130,7 @@ export function playgroundView() {
       "div",
       { class: "columns" },
       replay.element,
-      card("Commands", "Newest first. Each works in a terminal, too.", commands),
+      card("Commands", "Newest first. You can also run them in a terminal.", commands),
     ),
   );
   element.addEventListener("click", (event) => {

@@ -129,7 +129,7 @@ final class PlaygroundIT {
         play(
                 2,
                 "the same value in raft and paxos",
-                "led raft, and is now alone",
+                "was the raft leader, and is now alone",
                 "raft write was refused (CLUSTERDOWN), and its paxos write was refused (CLUSTERDOWN)",
                 "raft has elected murmur-",
                 "has caught up");

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The folder of a cluster on this machine, with `murmur-1.conf`, `murmur-1/` and `murmur-1.log` for the first
-/// node.
+/// The directory of a development cluster. For the first node it contains `murmur-1.conf`, `murmur-1/` and
+/// `murmur-1.log`, and likewise for the others.
 ///
-/// @param root absolute
+/// @param root the absolute path of the directory
 public record DevDirectory(Path root) {
 
-    /// The most nodes of a cluster. With more, one machine is too slow, and their port numbers could collide.
+    /// The maximum number of nodes. With more nodes, one machine is too slow and the port numbers could collide.
     public static final int NODES_MAX = 9;
 
     private static final int REPLICAS = 3;
@@ -35,7 +35,7 @@ public record DevDirectory(Path root) {
         return root.resolve(DevNode.nameOf(number) + ".conf");
     }
 
-    /// The number of nodes that the cluster in this folder has; 0 if there is none.
+    /// Returns the number of nodes of the cluster in this directory, or 0 if there is no cluster.
     public int size() {
         return (int) IntStream.rangeClosed(1, NODES_MAX)
                 .takeWhile(number -> Files.exists(configOf(number)))
@@ -62,12 +62,12 @@ public record DevDirectory(Path root) {
         }
     }
 
-    /// Whether the cluster in this folder was formed with the settings of the playground.
+    /// Returns whether the cluster in this directory was formed with the settings of the playground.
     public boolean hasPlayground() throws IOException {
         return size() > 0 && Files.readString(configOf(1)).contains(PlaygroundServer.clusterSettings());
     }
 
-    /// The namespaces of the cluster that is in this folder.
+    /// Returns the namespaces of the cluster in this directory.
     public DevNamespaces namespaces() throws IOException {
         return DevNamespaces.in(Files.readString(configOf(1)));
     }

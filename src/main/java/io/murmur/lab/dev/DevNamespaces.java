@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The namespaces that `murmur dev` gives a cluster. They are the first lines of each node's configuration. A cluster
-/// keeps the namespaces that it was formed with, so later starts write the same lines.
+/// The namespaces that `murmur dev` configures for a cluster. They form the first lines of each node's configuration.
+/// A cluster keeps the namespaces that it was formed with, so later starts write the same lines.
 public enum DevNamespaces {
-    /// For a new cluster: programs for Redis work as they are.
+    /// Used for a new cluster. The default namespace uses `raft`, so programs written for Redis work unchanged.
     RAFT_BY_DEFAULT("murmur.namespaces { default.protocol = raft, active.protocol = active }\n"),
-    /// For a new cluster whose user configures namespaces. These inherit from the default one, which must therefore
-    /// be the same as on a real node.
+    /// Used for a new cluster if the user configures namespaces. Those inherit from the default namespace, which
+    /// must therefore be the same as on a production node.
     RAFT_BY_PREFIX("murmur.namespaces.raft { protocol = raft }\n"),
-    /// For a cluster that was formed before `raft` existed.
+    /// Used for a cluster that was formed by a version without `raft`.
     NONE("");
 
     private static final String PATH = "murmur.namespaces";
@@ -27,6 +27,8 @@ public enum DevNamespaces {
         this.settings = settings;
     }
 
+    /// Chooses the namespaces of a new cluster.
+    ///
     /// @param shared the user's file with settings for all nodes, or null
     static DevNamespaces forNewCluster(@Nullable Path shared, Map<String, String> environment) throws BadSettings {
         boolean isConfigured = environment.keySet().stream().anyMatch(name -> name.startsWith("MURMUR_NAMESPACES_"))
@@ -36,7 +38,8 @@ public enum DevNamespaces {
         return isConfigured ? RAFT_BY_PREFIX : RAFT_BY_DEFAULT;
     }
 
-    /// Compares origins, not values: who writes `protocol = active` means it.
+    /// Returns whether the user's configuration sets any namespace. Compares the origin of the settings and not
+    /// their values, because an explicit `protocol = active` counts even though it equals the default.
     private static boolean setsNamespaces(Config config) {
         return config.hasPath(PATH)
                 && !config.getValue(PATH)
@@ -44,7 +47,7 @@ public enum DevNamespaces {
                         .equals(ConfigurationFile.reference().getValue(PATH).origin());
     }
 
-    /// The namespaces in a configuration that an earlier start has written.
+    /// Recognises the namespaces in a configuration that an earlier start has written.
     static DevNamespaces in(String configuration) {
         return Stream.of(RAFT_BY_DEFAULT, RAFT_BY_PREFIX)
                 .filter(each -> configuration.startsWith(each.settings))
@@ -56,7 +59,7 @@ public enum DevNamespaces {
         return settings;
     }
 
-    /// Lines with commands to try at a plain port.
+    /// Returns example commands that the user can try on the given plain port.
     public String examples(int port) {
         return switch (this) {
             case RAFT_BY_DEFAULT -> """

@@ -15,7 +15,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the state of nodes from `/health/ready` of their HTTP servers.
+/// Reads the state of a node from its HTTP endpoint `/health/ready`.
 final class HealthProbe implements AutoCloseable {
 
     private static final Duration CONNECT = Duration.ofMillis(500);
@@ -30,7 +30,7 @@ final class HealthProbe implements AutoCloseable {
         this.client = http.client(CONNECT);
     }
 
-    /// The state that the node reports; null if it does not answer in time.
+    /// Returns the state that the node reports, or null if it does not respond in time.
     @Nullable
     ObservedNode look(DevNode node) throws InterruptedException {
         Address address = new Address(DevNode.HOST, node.ports().http());
@@ -44,7 +44,7 @@ final class HealthProbe implements AutoCloseable {
         }
     }
 
-    /// Parses a response; null if it does not come from a node.
+    /// Parses a response. Returns null if the response does not come from a Murmur node.
     static @Nullable ObservedNode read(String body) {
         try {
             Config health = ConfigFactory.parseString(body, JSON);

@@ -3,26 +3,26 @@ package io.murmur.lab.dev;
 import io.murmur.lab.local.DevNode;
 import java.util.Locale;
 
-/// The state of a node as seen from outside.
+/// The state of a node as the [Supervisor] observes it.
 ///
 /// @param state one of: starting, forming, recovering, ready, stopping, refused, ended, away
 /// @param isReady whether the node serves clients
-/// @param detail a sentence, or empty
+/// @param detail an explanation of the state; may be empty
 record ObservedNode(String state, boolean isReady, String detail) {
 
     static final String STARTING = "starting";
 
-    /// The process is running, but its HTTP server does not answer yet.
+    /// Returns the state of a node whose process is running but whose HTTP server does not respond yet.
     static ObservedNode starting() {
         return new ObservedNode(STARTING, false, "");
     }
 
-    /// The process has ended.
+    /// Returns the state of a node whose process has exited.
     static ObservedNode ended(int exitCode) {
         return new ObservedNode("ended", false, "exit code " + exitCode);
     }
 
-    /// The node does not answer, and this command has not started it.
+    /// Returns the state of a node that does not respond and that this command has not started.
     static ObservedNode away() {
         return new ObservedNode("away", false, "");
     }

@@ -12,9 +12,9 @@ public final class PortCheck {
 
     private PortCheck() {}
 
-    /// Fails with a list of all ports in use.
+    /// Fails if any port of the nodes is in use. The message lists all such ports.
     ///
-    /// @param advice a sentence that says what to do
+    /// @param advice a sentence for the end of the message that tells the user what to do
     public static void requireFree(List<DevNode> nodes, String advice) throws CommandFailed {
         List<String> taken = new ArrayList<>();
         for (DevNode node : nodes) {

@@ -4,10 +4,10 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Shows one status line per node, and messages.
+/// Prints messages and one status line per node for `murmur dev`.
 ///
-/// On a terminal the status lines stay below the messages and are redrawn when they change. In a file or pipe a line
-/// is written whenever it has changed. Not thread-safe.
+/// On a terminal, the status lines stay below the messages and are redrawn when they change. In a file or pipe, a
+/// status line is printed again whenever it changes. Not thread-safe.
 public final class StatusDisplay {
 
     private static final String ESCAPE = "\u001b[";

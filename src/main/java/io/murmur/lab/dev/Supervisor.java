@@ -12,26 +12,28 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Shows the state of nodes, and stops them.
+/// Monitors the nodes of `murmur dev`, displays their state, and stops them on request.
 ///
-/// - Watching -> Stopping: after [#stop], each node receives SIGTERM and is killed if it takes too long.
-/// - Watching -> Ended: all nodes that were started here have ended by themselves.
+/// It runs until one of two things happens:
 ///
-/// A node that has ended is not restarted. If it is started from another terminal, it is shown like the others but not
-/// stopped.
+/// - [#stop] is called. Each node then receives SIGTERM, and is killed if it takes too long to exit.
+/// - All nodes that this process started have exited by themselves.
+///
+/// A node that has exited is not restarted. If the user starts it from another terminal, it is displayed like the
+/// others, but this class does not stop it.
 public final class Supervisor {
 
     private static final long POLL_MILLIS = 200;
-    /// The interval once all nodes are ready. Each request costs the nodes processor time.
+    /// The poll interval while all nodes are ready. It is longer, because each request costs the nodes CPU time.
     private static final long CALM_POLL_MILLIS = 1_000;
 
-    /// Slightly more than the time limit of a node for its own stop.
+    /// How long to wait for the nodes to stop. This is slightly longer than a node's own shutdown timeout.
     private static final long STOP_SECONDS = 11;
 
-    /// The messages of the supervisor.
+    /// The texts that the supervisor prints.
     ///
-    /// @param ready printed when all nodes are ready for the first time
-    /// @param again the command that restarts a node, by its number
+    /// @param ready the message for when all nodes are ready for the first time
+    /// @param again returns the command that restarts the node with a given number
     public record Words(String ready, IntFunction<String> again) {}
 
     private final NodeHttp http;
@@ -44,7 +46,7 @@ public final class Supervisor {
 
     /// Creates a supervisor.
     ///
-    /// @param http asks the nodes how they are
+    /// @param http the HTTP settings for the health requests to the nodes
     public Supervisor(StatusDisplay board, Words words, LocalCluster cluster, NodeHttp http) {
         this.http = http;
         this.board = board;
@@ -57,7 +59,8 @@ public final class Supervisor {
         stop.countDown();
     }
 
-    /// Runs until [#stop] is called, or until all nodes that were started here have ended.
+    /// Runs until [#stop] is called or all nodes that this process started have exited. Returns the exit code for
+    /// the command.
     public int run() throws InterruptedException {
         try (HealthProbe probe = new HealthProbe(http)) {
             boolean isStopped = false;
@@ -74,7 +77,7 @@ public final class Supervisor {
         return ExitCode.FAILURE;
     }
 
-    /// Updates the display; returns whether all nodes are ready.
+    /// Updates the display, and returns whether all nodes are ready.
     private boolean show(HealthProbe probe) throws InterruptedException {
         List<ObservedNode> sights = new ArrayList<>();
         List<String> lines = new ArrayList<>();
@@ -129,7 +132,7 @@ public final class Supervisor {
         return switch (exitCode) {
             case ExitCode.USAGE -> " (bad configuration)";
             case ExitCode.REFUSED -> " (its data directory was refused)";
-            case ExitCode.HALTED -> " (it ended itself at once, its log says why)";
+            case ExitCode.HALTED -> " (it halted; its log says why)";
             case 137 -> " (killed)";
             default -> "";
         };

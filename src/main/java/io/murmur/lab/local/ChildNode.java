@@ -13,14 +13,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// The process of one node. Its standard input is a pipe from this process, and it stops when the pipe is closed. The
-/// kernel closes the pipe even if this process is killed.
+/// The child process of one node. Its standard input is a pipe from this process, and the node stops when the pipe is
+/// closed. The kernel closes the pipe even if this process is killed, so no node is left behind.
 public final class ChildNode {
 
     private static final int TAIL_BYTES = 8 * 1024;
     private static final int LINES_MAX = 8;
 
-    /// Variables that would give all nodes the same name and ports. Other variables apply to all nodes.
+    /// The prefixes of environment variables that would give all nodes the same name and ports. All other variables
+    /// are passed on to every node.
     private static final List<String> PLACES = List.of("MURMUR_NODE_", "MURMUR_PORTS_", "MURMUR_CLUSTER_");
 
     private final DevNode node;
@@ -33,10 +34,10 @@ public final class ChildNode {
         this.logStart = logStart;
     }
 
-    /// Starts the process. Its output is appended to its log.
+    /// Starts the process. Its output is appended to the node's log file.
     ///
-    /// @param program a command that runs the program `murmur` with the arguments appended to it
-    /// @param environment all its variables
+    /// @param program the command that runs `murmur`, to which arguments are appended
+    /// @param environment the complete environment of the new process
     static ChildNode start(DevNode node, List<String> program, Map<String, String> environment) throws IOException {
         List<String> command = new ArrayList<>(program);
         command.addAll(List.of("node", "--config", node.config().toString(), "--stop-with-parent"));
@@ -49,7 +50,7 @@ public final class ChildNode {
         return new ChildNode(node, builder.start(), logStart);
     }
 
-    /// Removes the variables for settings that `murmur dev` determines itself.
+    /// Removes the environment variables for the settings that `murmur dev` chooses for each node.
     public static void forgetPlaces(Map<String, String> environment) {
         environment.keySet().removeIf(name -> PLACES.stream().anyMatch(name::startsWith));
     }
@@ -66,17 +67,17 @@ public final class ChildNode {
         return process.isAlive();
     }
 
-    /// The processor time that it has used; zero if that is unknown.
+    /// Returns the CPU time that the process has used, or zero if it is unknown.
     public Duration cpuTime() {
         return process.info().totalCpuDuration().orElse(Duration.ZERO);
     }
 
-    /// The exit code. The process must have ended.
+    /// Returns the exit code. The process must have exited.
     public int exitCode() {
         return process.exitValue();
     }
 
-    /// Sends SIGKILL, and waits for the end.
+    /// Sends SIGKILL, and waits for the process to exit.
     void kill() {
         process.destroyForcibly().onExit().join();
     }
@@ -90,7 +91,7 @@ public final class ChildNode {
         process.destroy();
     }
 
-    /// Waits until the process has ended, and kills it at the deadline.
+    /// Waits for the process to exit, and kills it if it is still running at the deadline.
     public void awaitEnd(long deadlineNanos) throws InterruptedException {
         long left = Math.max(0, deadlineNanos - System.nanoTime());
         try {
@@ -100,7 +101,7 @@ public final class ChildNode {
         }
     }
 
-    /// The last lines of its output since the start.
+    /// Returns the last lines that this process has written to its log.
     public List<String> lastWords() {
         return lastLines(node.log(), logStart);
     }

@@ -5,27 +5,28 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// One node of a cluster on this machine.
+/// The ports and files of one node of a local cluster.
 ///
-/// @param number counted from 1
+/// @param number the node's number, counted from 1
 /// @param config the configuration file for `murmur node`
 /// @param data the data directory
-/// @param log the file for its output
+/// @param log the file that receives the node's output
 public record DevNode(int number, Ports ports, Path config, Path data, Path log) {
 
     public static final String HOST = "127.0.0.1";
 
     /// The ports of a node.
     ///
-    /// @param redis for Redis Cluster clients
-    /// @param single for other Redis clients; 0 if the node's configuration does not set it
+    /// @param redis the port for Redis Cluster clients
+    /// @param single the plain port, for other Redis clients; 0 if the node's configuration does not set it
     public record Ports(int redis, int single, int http, int internal) {
 
         private static final int HTTP_OFFSET = 100;
         private static final int INTERNAL_OFFSET = 200;
         private static final int SINGLE_OFFSET = 300;
 
-        /// The ports of one node. With a base of 7000 the first node has 7001, 7301, 7101 and 7201.
+        /// Returns the ports of the node with this number. With a base of 7000, the first node gets 7001, 7301,
+        /// 7101 and 7201.
         public static Ports above(int base, int number) {
             return new Ports(
                     base + number,
@@ -34,7 +35,7 @@ public record DevNode(int number, Ports ports, Path config, Path data, Path log)
                     base + INTERNAL_OFFSET + number);
         }
 
-        /// All ports with their configuration keys.
+        /// Returns all ports with their configuration keys.
         public List<Port> all() {
             return List.of(
                     new Port("murmur.ports.redis", redis),
@@ -47,14 +48,14 @@ public record DevNode(int number, Ports ports, Path config, Path data, Path log)
     /// A port with its configuration key.
     public record Port(String key, int number) {}
 
-    /// A node with its files in `folder`.
+    /// Returns a node whose files are in `folder`.
     public static DevNode in(Path folder, int number, Ports ports) {
         String name = nameOf(number);
         return new DevNode(
                 number, ports, folder.resolve(name + ".conf"), folder.resolve(name), folder.resolve(name + ".log"));
     }
 
-    /// The settings that make this node a member of a cluster of `nodes`.
+    /// Returns the HOCON settings that make this node a member of a cluster of `nodes`.
     public String settings(List<DevNode> nodes, int replicas) {
         String members = nodes.stream()
                 .map(node -> ConfigUtil.quoteString(

@@ -11,14 +11,16 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/// Chooses TCP ports for local nodes, and reserves them until it is closed. Not thread-safe.
+/// Chooses free TCP ports for local nodes, and reserves them until this object is closed. Not thread-safe.
 ///
-/// A port is unused before its node has started, and while the node is down. So the ports lie below the range from
-/// which operating systems take those of outgoing connections. A UDP socket with the same number keeps other labs
-/// and clusters on this machine from choosing it.
+/// A port is not bound before its node starts or while the node is down. Two measures keep others from taking it:
+///
+/// - The ports are below the ephemeral range that operating systems use for outgoing connections.
+/// - This class binds a UDP socket with the same number, which other labs and clusters on this machine treat as a
+///   reservation.
 public final class FreePorts implements AutoCloseable {
 
-    /// The lowest port that it chooses.
+    /// The lowest port that this class chooses.
     public static final int FIRST = 27_000;
 
     private static final int END = 30_000;
@@ -27,9 +29,9 @@ public final class FreePorts implements AutoCloseable {
     private final RandomGenerator random = new SplittableRandom();
     private final List<DatagramSocket> reservations = new ArrayList<>();
 
-    /// A port that is free now.
+    /// Reserves and returns a port that is currently free.
     ///
-    /// @param taken nodes whose ports it must not choose
+    /// @param taken the nodes whose ports must not be chosen
     public int next(List<DevNode> taken) throws IOException {
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
             int port = random.nextInt(FIRST, END);

@@ -10,7 +10,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Starts and kills the processes of local nodes. Methods take the index of a node in the list. Thread-safe.
+/// Starts and kills the processes of a cluster on this machine. Methods identify a node by its index in [#nodes].
+/// Thread-safe.
 public final class LocalCluster implements AutoCloseable {
 
     private final List<DevNode> nodes;
@@ -21,10 +22,10 @@ public final class LocalCluster implements AutoCloseable {
     private final FreePorts ports = new FreePorts();
     private boolean isClosed;
 
-    /// Starts nothing yet.
+    /// Creates the cluster without starting any node.
     ///
-    /// @param program a command that runs the program `murmur` with the arguments appended to it
-    /// @param environment of the nodes
+    /// @param program the command that runs `murmur`, to which arguments are appended
+    /// @param environment the environment variables of the nodes
     /// @param isProxied whether the nodes reach each other through a [FaultProxy]
     public LocalCluster(List<DevNode> nodes, List<String> program, Map<String, String> environment, boolean isProxied)
             throws IOException {
@@ -47,7 +48,7 @@ public final class LocalCluster implements AutoCloseable {
         return nodes;
     }
 
-    /// The proxy of a cluster that has one.
+    /// Returns the proxy. The cluster must have been created with one.
     public FaultProxy proxy() {
         return Objects.requireNonNull(proxy);
     }
@@ -57,7 +58,8 @@ public final class LocalCluster implements AutoCloseable {
         if (isClosed || isAlive(node)) {
             return;
         }
-        // The ports of the proxy are not in the configuration file, so the file also works without this process.
+        // Pass the proxy's ports as environment variables. The configuration file then also works without this
+        // process.
         Map<String, String> variables = new TreeMap<>(environment);
         if (proxy != null) {
             FaultProxy.Route route = proxy.routeOf(node);
@@ -87,7 +89,7 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /// Sends SIGKILL to a node, and waits for its end.
+    /// Sends SIGKILL to a node, and waits for it to exit.
     public void kill(int node) {
         ChildNode child = child(node);
         if (child != null) {
@@ -96,7 +98,7 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /// The last process of a node; null if none was started.
+    /// Returns the most recent process of a node, or null if the node was never started.
     public synchronized @Nullable ChildNode child(int node) {
         return children.get(node);
     }

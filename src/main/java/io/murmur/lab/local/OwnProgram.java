@@ -5,20 +5,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Determines how this process was started, so that nodes can be started with the same Java, flags and jar. So the
-/// flags are defined only in the start script.
+/// Reconstructs the command line of this process, so that nodes can be started with the same JVM, flags and class
+/// path. This way the JVM flags are defined only in the start script.
 public final class OwnProgram {
 
-    /// Flags that must not be passed on: those of debuggers and agents, whose ports and files cannot be shared, and
-    /// the one that the start script uses for processes other than nodes.
+    /// The JVM flags that must not be passed on to nodes. Debuggers and agents use ports and files that cannot be
+    /// shared. The start script sets the compilation mode only for processes other than nodes.
     private static final List<String> FOR_ONE_PROCESS =
             List.of("-agentlib:", "-agentpath:", "-javaagent:", "-Xrunjdwp:", "-XX:CompilationMode=");
 
     private OwnProgram() {}
 
-    /// A command that runs `mainClass` with the arguments appended to it.
+    /// Returns the command that runs `mainClass`. The caller appends the program's arguments.
     ///
-    /// @param flags further options of the JVM
+    /// @param flags additional JVM options
     public static List<String> of(String mainClass, String... flags) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

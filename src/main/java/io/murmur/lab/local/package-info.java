@@ -1,6 +1,8 @@
-/// The processes of a cluster on this machine, for `murmur dev` and `murmur lab`. Entry: [LocalCluster].
+/// Manages the processes of a cluster on this machine, for `murmur dev` and `murmur lab`. The entry point is
+/// [LocalCluster].
 ///
-/// The nodes stop when this process ends, because it holds the only other end of a pipe from which they read.
+/// Each node reads from a pipe whose other end only this process holds. The nodes therefore stop when this process
+/// exits.
 @NullMarked
 package io.murmur.lab.local;
 

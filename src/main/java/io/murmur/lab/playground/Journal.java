@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// The commands that the playground has sent. Thread-safe.
+/// Records the commands that the playground has sent, and checks them for lost writes and stale reads. Thread-safe.
 final class Journal {
 
     private static final int KEPT_MAX = 10_000;
@@ -28,7 +28,7 @@ final class Journal {
         this.nodes = List.copyOf(nodes);
     }
 
-    /// A value that is easy to recognise, and that no other write has.
+    /// Returns a value that is easy to recognise and that no other write uses.
     synchronized String nextValue() {
         return WORDS.get(lastValue % WORDS.size()) + "-" + ++lastValue;
     }
@@ -66,10 +66,11 @@ final class Journal {
         return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
-    /// Judges the commands, and the replicas as they were after `nanos`. A value from another client, or a key that
-    /// one has deleted, cannot be judged.
+    /// Counts the writes by outcome, the lost writes and the stale reads. Values written by other clients and keys
+    /// deleted by them are ignored, because they cannot be checked.
     ///
-    /// @param rows in the order of the items
+    /// @param rows the state of the replicas, in the order of `items`
+    /// @param nanos a time before the replicas were read. Only writes acknowledged before it must be in `rows`
     synchronized PlaygroundState.Counters counters(List<Item> items, List<PlaygroundState.Row> rows, long nanos) {
         History history = new History(commands);
         Predicate<List<String>> isOurs =

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The key of the playground in each protocol. The playground has namespaces of its own, so it never touches the
+/// Manages the playground's key in each protocol. The playground has its own namespaces, so it never touches the
 /// user's keys. Thread-safe.
 final class PlayKeys {
 
@@ -26,7 +26,7 @@ final class PlayKeys {
     private final Inspector inspector;
     private volatile String name = "cart";
 
-    /// For each partition; empty until the namespaces are known to exist.
+    /// The preferred leader of each partition. The list is empty until the namespaces are known to exist.
     private volatile List<Integer> preferredLeaders = List.of();
 
     PlayKeys(Inspector inspector) {
@@ -37,8 +37,8 @@ final class PlayKeys {
         return "play-" + protocol.word();
     }
 
-    /// The configuration of a new cluster with all these namespaces. It has few partitions, because commands such
-    /// as `DBSIZE` ask a group for each partition and namespace.
+    /// Returns the configuration that gives a new cluster the playground's namespaces. The cluster gets few
+    /// partitions, because commands such as `DBSIZE` query one group for each partition and namespace.
     static String settings() {
         return Stream.of(Protocol.values())
                         .map(protocol -> protocol.hocon(namespaceOf(protocol)) + "\n")
@@ -59,7 +59,7 @@ final class PlayKeys {
         name = newName;
     }
 
-    /// Notices that the namespaces exist.
+    /// Checks whether the namespaces exist by now, and if so loads the preferred leaders.
     void look(int node) throws IOException, InterruptedException {
         if (preferredLeaders.isEmpty()
                 && missing(node).isEmpty()
@@ -76,7 +76,7 @@ final class PlayKeys {
                 .toList();
     }
 
-    /// Adds the missing namespaces with a plan, as an operator would, and waits for its end.
+    /// Adds the missing namespaces with plans, as an operator would, and waits until the plans have finished.
     synchronized void addNamespaces(int node) throws Refusal, IOException, InterruptedException {
         for (Protocol protocol : missing(node)) {
             PlanDocument plan = inspector.plan(node);
@@ -111,7 +111,7 @@ final class PlayKeys {
         }
     }
 
-    /// The item of each protocol; none until the namespaces exist.
+    /// Returns the item of each protocol, or an empty list until the namespaces exist.
     List<Item> items() {
         List<Integer> leaders = preferredLeaders;
         String current = name;
@@ -129,8 +129,9 @@ final class PlayKeys {
                 .orElseThrow(() -> new Refusal("Add the namespaces of the playground first."));
     }
 
-    /// The second key of a commit protocol is in another Raft group with the same preferred leader. So there is
-    /// always a node that leads none of them, and whose death affects only its role as a coordinator.
+    /// Returns the item of one protocol. For a commit protocol, the second key is in another Raft group with the
+    /// same preferred leader. There is then always a node that leads neither group, so killing that node affects
+    /// only its role as coordinator.
     private static Item itemOf(Protocol protocol, String name, List<Integer> leaders) {
         Partitions partitions = new Partitions(leaders.size());
         String key = namespaceOf(protocol) + ":" + name;

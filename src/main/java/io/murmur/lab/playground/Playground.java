@@ -20,15 +20,17 @@ import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The state and the actions of the playground. Methods take the index of a node. Thread-safe.
+/// Executes the actions of the playground on a local cluster, and collects the state that its page shows.
+/// [PlaygroundServer] calls it for each request. Methods identify a node by its index. Thread-safe.
 final class Playground {
 
     private static final long LOOK_MILLIS = 50;
 
-    /// Enough for a node that has never coordinated a transaction, on a busy machine.
+    /// The time that a coordinator gets to send its messages before it is killed. It is long enough for a node's
+    /// first transaction on a busy machine.
     private static final long SEND_MILLIS = 500;
 
-    /// A recording goes on for this long after the replicas agree, so that it also has a round of gossip.
+    /// How long a recording continues after the replicas agree, so that it also includes a round of gossip.
     private static final long AFTERMATH_MILLIS = 1_500;
 
     private static final long RECORDING_MILLIS_MAX = 30_000;
@@ -141,7 +143,8 @@ final class Playground {
         }
     }
 
-    /// Connections to a node that another process has started do not pass through the proxy.
+    /// Refuses the action if another process started the node. Connections to such a node do not pass through the
+    /// proxy.
     private void requireOwn(int node) throws Refusal, InterruptedException {
         if (node(node).state().equals("elsewhere")) {
             throw new Refusal(cluster.nodes().get(node).name()
@@ -204,8 +207,8 @@ final class Playground {
         }
     }
 
-    /// Begins a transaction in each commit protocol, and kills their coordinator before it decides. Returns that
-    /// node.
+    /// Begins a transaction in each commit protocol, and kills their coordinator before it decides. Returns the
+    /// index of the killed node.
     synchronized int killCoordinator() throws Refusal, IOException, InterruptedException {
         requireHealthy("begin the transactions");
         List<Item> items = List.of(keys.item(Protocol.TWO_PHASE), keys.item(Protocol.THREE_PHASE));
@@ -244,7 +247,7 @@ final class Playground {
                 Pause.millis(LOOK_MILLIS);
             }
         } catch (IOException | InterruptedException _) {
-            // The process is ending.
+            // The process is shutting down.
         } finally {
             log.finish();
         }

@@ -11,15 +11,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Turns the parameters of a request into an action of the [Playground].
+/// Parses the parameters of an HTTP request and calls the matching action of the [Playground].
 final class PlaygroundActions {
 
     private static final int DELAY_MILLIS_MAX = 1_000;
 
     /// The reply to an action.
     ///
-    /// @param command null unless it has sent one
-    /// @param node null unless it has chosen one
+    /// @param command the command that the action sent; null if it sent none
+    /// @param node the node that the action chose; null if it chose none
     record Done(
             PlaygroundState.@Nullable Command command,
             @Nullable Integer node) {}
@@ -28,7 +28,7 @@ final class PlaygroundActions {
     private final int nodes;
     private final Map<String, String> parameters = new TreeMap<>();
 
-    /// @param query as it stands in the address; null if there is none
+    /// @param query the raw query string of the URL; null if there is none
     PlaygroundActions(Playground playground, int nodes, @Nullable String query) {
         this.playground = playground;
         this.nodes = nodes;

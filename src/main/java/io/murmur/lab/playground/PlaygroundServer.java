@@ -20,16 +20,16 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
 
-/// Serves the dashboard with the playground on the loopback address. It passes the dashboard's own requests on to the
-/// first node that answers, so the page survives the death of any node.
+/// Serves the dashboard and the playground on the loopback address. It forwards the dashboard's own requests to the
+/// first node that responds, so the page keeps working when any node is killed.
 ///
-/// Other pages in the user's browser cannot reach an action:
+/// Three rules keep other pages in the user's browser from triggering an action:
 ///
-/// - An action needs a header of its own. A browser sends that to another origin only with the server's consent
-///   (CORS), which this server never gives.
-/// - Every request must name a loopback host. So a page cannot become the same origin by resolving its own name to
-///   127.0.0.1.
-/// - No other page may show this one in a frame.
+/// - An action requires a custom header. A browser sends such a header to another origin only if the server allows it
+///   (CORS), which this server never does.
+/// - Every request must name a loopback host. A page therefore cannot become the same origin by resolving its own
+///   name to 127.0.0.1 (DNS rebinding).
+/// - No other page may show this page in a frame.
 public final class PlaygroundServer implements AutoCloseable {
 
     private static final String ACTION_HEADER = "Murmur-Playground";
@@ -53,10 +53,10 @@ public final class PlaygroundServer implements AutoCloseable {
     private final Playground playground;
     private final int nodes;
 
-    /// Starts to serve.
+    /// Starts the server.
     ///
-    /// @param cluster has a proxy, and its nodes need neither a password nor TLS
-    /// @param port 0 for any free port
+    /// @param cluster a cluster with a proxy, whose nodes require neither a password nor TLS
+    /// @param port the port to listen on; 0 for any free port
     public PlaygroundServer(LocalCluster cluster, int port) throws IOException {
         this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
         this.inspector = new Inspector(cluster.nodes());
@@ -67,12 +67,12 @@ public final class PlaygroundServer implements AutoCloseable {
         server.start();
     }
 
-    /// The lines that the configuration of a new cluster needs for the playground.
+    /// Returns the settings that a new cluster needs for the playground.
     public static String clusterSettings() {
         return PlayKeys.settings();
     }
 
-    /// The address of the dashboard.
+    /// Returns the URL of the dashboard.
     public String address() {
         return "http://" + DevNode.HOST + ":" + server.getAddress().getPort() + "/";
     }

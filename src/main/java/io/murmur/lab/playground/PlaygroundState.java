@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What the page of the playground shows. Nodes are counted from 0.
+/// The state that the playground's page displays. Nodes are identified by their index, counted from 0.
 ///
-/// @param key the name that all rows share, after their namespace
-/// @param rows empty until the namespaces of the playground exist
-/// @param commands the latest ones, newest first
-/// @param recovery what followed the last heal or restart
+/// @param key the key name that all rows share, without the namespace prefix
+/// @param rows one row for each protocol; empty until the playground's namespaces exist
+/// @param commands the most recent commands, newest first
+/// @param recovery the events that followed the last heal or restart
 record PlaygroundState(
         String key,
         List<Node> nodes,
@@ -21,18 +21,20 @@ record PlaygroundState(
         Counters counters,
         Recovery recovery) {
 
-    /// @param state `ready`, `starting`, `killed`, or `elsewhere` if another process has started it
-    /// @param reaches how many nodes it considers reachable, itself included
+    /// The state of one node.
+    ///
+    /// @param state `ready`, `starting`, `killed`, or `elsewhere` if another process started the node
+    /// @param reaches the number of nodes that this node considers reachable, including itself
     record Node(String name, String state, int reaches) {}
 
     record Link(int one, int other, boolean cut, double delayMillis) {}
 
-    /// The key in one protocol.
+    /// The replicas of the key in one protocol.
     ///
-    /// @param cells by node; null where a node does not answer
+    /// @param cells the replica on each node; null for a node that does not respond
     record Row(Protocol protocol, String key, List<Inspector.@Nullable Replica> cells) {
 
-        /// The values on which all nodes agree; null if they do not.
+        /// Returns the values on which all nodes agree, or null if they do not agree.
         @Nullable
         List<String> agreed() {
             List<List<String>> values = cells.stream()
@@ -43,25 +45,30 @@ record PlaygroundState(
         }
     }
 
-    /// @param line the same command for a shell
+    /// A command that the playground has sent.
+    ///
+    /// @param line the equivalent `redis-cli` command for a shell
     /// @param outcome `acknowledged`, `refused` or `unknown`
     record Command(int node, Protocol protocol, String line, String outcome, String reply, double millis) {}
 
-    /// The writes by outcome, and what the checker has found.
+    /// The number of writes with each outcome, and the anomalies that the checker has found.
     ///
-    /// @param lost keys whose replicas agree on a value that is older than an acknowledged write
+    /// @param lost the number of keys whose replicas agree on a value that is older than an acknowledged write
     record Counters(long acknowledged, long refused, long unknown, long lost, long staleReads) {}
 
-    /// @param number tells it from earlier ones; 0 if there was none
-    /// @param before the rows when it began
+    /// The recording of one recovery.
+    ///
+    /// @param number the sequence number of the recovery; 0 if there has been none
+    /// @param before the rows when the recovery began
     record Recovery(int number, boolean finished, List<Row> before, List<Event> events) {}
 
     /// A message between two nodes, or a change of a replica.
     ///
-    /// @param millis since the recovery began
-    /// @param kind a word of [RecoveryLog.Phase], or `stored`
+    /// @param millis the time since the recovery began
+    /// @param kind the lower-case name of a [RecoveryLog.Phase], or `stored` for a change of a replica
     /// @param from the sender; for `stored`, the same as `to`
-    /// @param protocol null for a message, as is `replica`
+    /// @param protocol the protocol of the changed replica; null for a message
+    /// @param replica the new state of the replica; null for a message
     record Event(
             long millis,
             String kind,

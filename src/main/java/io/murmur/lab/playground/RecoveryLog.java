@@ -12,11 +12,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// Records how replicas come together after a heal or a restart, which is too fast to watch. It keeps the first
+/// Records how replicas converge after a heal or a restart, so that the page can replay it slowly. It keeps the first
 /// message of each phase, and each change of a replica. Thread-safe.
 final class RecoveryLog {
 
-    /// The steps of a recovery, and the messages that show them.
+    /// The phases of a recovery. Each phase is recognised by the kinds of message that it uses.
     enum Phase {
         HEARTBEAT,
         GOSSIP,
@@ -53,7 +53,7 @@ final class RecoveryLog {
     private List<PlaygroundState.Row> last;
     private boolean isFinished;
 
-    /// @param isAffected whether messages from one node to another could not pass before
+    /// @param isAffected tests whether the fault had blocked the messages from one node to another
     RecoveryLog(int number, List<PlaygroundState.Row> before, BiPredicate<Integer, Integer> isAffected) {
         this.number = number;
         this.before = List.copyOf(before);
@@ -71,14 +71,15 @@ final class RecoveryLog {
                 String word = phase.name().toLowerCase(Locale.ROOT);
                 events.add(new PlaygroundState.Event(millis(), word, transit.from(), transit.to(), null, null));
                 if (phase == Phase.MERKLE) {
-                    // Earlier fetches were for passive writes. Those that follow from the comparison are news.
+                    // Earlier fetches were for `passive` writes. The fetches that result from the Merkle comparison
+                    // are a separate step, so record them too.
                     seen.removeAll(EnumSet.of(Phase.FETCH, Phase.REPAIR));
                 }
             }
         }
     }
 
-    /// The replicas were read again.
+    /// Records an event for each replica that has changed since the previous call.
     synchronized void note(List<PlaygroundState.Row> rows) {
         for (int row = 0; row < rows.size(); row++) {
             for (int node = 0; node < rows.get(row).cells().size(); node++) {

@@ -1,6 +1,6 @@
 package io.murmur.lab.playground;
 
-/// An action of the playground is not possible. The message says why.
+/// Thrown when an action of the playground is not possible. The message tells the user why.
 final class Refusal extends Exception {
 
     private static final long serialVersionUID = 1;

@@ -14,19 +14,19 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Sends one command at a time to one node, and records the outcome. It never retries, and connects again when it has
-/// lost its connection. Not thread-safe.
+/// A Redis client that sends one command at a time to one node and records the outcome. It never retries a command.
+/// If the connection is lost, the next command reconnects. Not thread-safe.
 public final class Client implements AutoCloseable {
 
-    /// Fills values up to their size.
+    /// The character that pads values to the requested size.
     private static final char PADDING = '~';
 
     private static final double MICROS_PER_MILLI = 1_000;
 
-    /// A command whose reply has not been read.
+    /// A command whose reply has not been read yet.
     ///
-    /// @param value null for a read
-    /// @param refusal why it was not sent; null if it may have been
+    /// @param value the value to write; null for a read
+    /// @param refusal the reason why the command was not sent; null if it may have been sent
     private record Sent(
             Item item,
             @Nullable String value,
@@ -40,8 +40,8 @@ public final class Client implements AutoCloseable {
     private @Nullable RedisConnection connection;
     private @Nullable Sent sent;
 
-    /// @param node the index of the node, for the records
-    /// @param valueBytes shorter values are padded to this size
+    /// @param node the index of the node, which is stored in each [Recorded] command
+    /// @param valueBytes the size to which shorter values are padded
     public Client(int node, DevNode address, int valueBytes) {
         this.node = node;
         this.port = address.ports().single();
@@ -58,10 +58,10 @@ public final class Client implements AutoCloseable {
         return receive();
     }
 
-    /// Sends a command, which [#receive] must follow.
+    /// Sends a command. The caller must call [#receive] next.
     ///
-    /// @param value null for a read
-    /// @param isTraced whether to ask the node where the time went
+    /// @param value the value to write; null for a read
+    /// @param isTraced whether to ask the node for a breakdown of the latency, with `KV.DELAYS`
     public void send(Item item, @Nullable String value, boolean isTraced) {
         List<String> command = new ArrayList<>(isTraced ? List.of("KV.DELAYS") : List.of());
         command.addAll(value == null ? item.read() : item.write(padded(value)));
@@ -84,7 +84,7 @@ public final class Client implements AutoCloseable {
         return value + String.valueOf(PADDING).repeat(Math.max(0, valueBytes - value.length()));
     }
 
-    /// A value as it was before it was padded.
+    /// Removes the padding from a value.
     static String unpadded(String value) {
         int end = value.indexOf(PADDING);
         return end < 0 ? value : value.substring(0, end);
@@ -97,7 +97,7 @@ public final class Client implements AutoCloseable {
         return connection;
     }
 
-    /// Returns when the node has answered a `PING`.
+    /// Sends a `PING` and waits for the reply.
     public void ping() throws IOException {
         RedisConnection open = connected();
         open.send(List.of("PING"));
@@ -166,7 +166,8 @@ public final class Client implements AutoCloseable {
                         .toList();
     }
 
-    /// Leaves out the commit round of a transaction. Only `KV.DELAYS` waits for it.
+    /// Sums the spans of a trace by kind of delay. Leaves out the commit round of a transaction, because only
+    /// `KV.DELAYS` waits for that round.
     private static Recorded.Delays delaysIn(Reply trace) {
         Map<String, Double> byPart = new TreeMap<>();
         elementsOf(fieldOf(trace, "operations")).stream()
@@ -188,7 +189,7 @@ public final class Client implements AutoCloseable {
         return reply instanceof Reply.Listing(var elements) ? elements : List.of();
     }
 
-    /// RESP2 sends a map as a list of names and values.
+    /// Returns a field of a map, which RESP2 sends as a list of alternating names and values.
     private static Reply fieldOf(Reply map, String name) {
         List<Reply> elements = elementsOf(map);
         int at = elements.indexOf(Reply.bulk(name));

@@ -7,15 +7,16 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Kills a node at the worst moment: it has sent writes to other nodes, and has not received their answers.
+/// Kills a node at the worst moment: after it has sent writes to other nodes, and before it has received their
+/// replies.
 public final class CrashDuringWrites {
 
     private CrashDuringWrites() {}
 
-    /// Writes each item through the node, and kills the node. Returns the writes.
+    /// Writes each item through the node, and kills the node. Returns the recorded writes.
     ///
-    /// @param values gives a new value for each write
-    /// @param sendMillis time for the node to put its messages on the wire
+    /// @param values supplies a new value for each write
+    /// @param sendMillis the time that the node gets to send its messages before it is killed
     public static List<Recorded> run(
             LocalCluster cluster, int node, List<Item> items, Supplier<String> values, long sendMillis)
             throws IOException, InterruptedException {
@@ -31,7 +32,8 @@ public final class CrashDuringWrites {
                 for (int i = 0; i < items.size(); i++) {
                     clients.get(i).send(items.get(i), values.get(), false);
                 }
-                // One thread of the node serves all connections. After two replies it has handled the writes.
+                // One thread of the node serves all connections. After two replies to PING, that thread has handled
+                // the writes.
                 clients.getLast().ping();
                 clients.getLast().ping();
                 Pause.millis(sendMillis);

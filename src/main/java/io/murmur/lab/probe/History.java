@@ -16,12 +16,13 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/// Judges recorded operations. No two writes may have the same value. Immutable.
+/// Checks recorded operations for stale reads, lost writes and linearizability. Every write must have a unique value.
+/// Immutable.
 ///
-/// A value that no write of the history has is taken to be older than all of them.
+/// A value that was not written in this history counts as older than all its writes.
 public final class History {
 
-    /// Keeps the search for one key below a second or so.
+    /// Limits the linearizability search for one key to about a second.
     private static final long RUNS_MAX = 300_000;
 
     /// Whether the operations can be put in one order that respects real time.
@@ -39,7 +40,7 @@ public final class History {
     private final List<Recorded> operations;
     private final Map<String, Recorded> writesByValue = new HashMap<>();
 
-    /// For each item and each time at which a write was acknowledged: when the newest write was sent that had been
+    /// For each item, maps each time at which a write was acknowledged to the latest send time of all writes
     /// acknowledged by then.
     private final Map<Item, NavigableMap<Long, Long>> newestSent = new HashMap<>();
 
@@ -60,25 +61,26 @@ public final class History {
         }
     }
 
-    /// Whether an acknowledged read has missed a write that was acknowledged before the read was sent.
+    /// Returns whether an acknowledged read missed a write that was acknowledged before the read was sent.
     public boolean isStale(Recorded read) {
         return !read.isWrite() && read.isAcknowledged() && lacksWrite(read.item(), read.values(), read.sentNanos());
     }
 
-    /// Whether some write that was acknowledged before `nanos` is newer than all these values.
+    /// Returns whether some write that was acknowledged before `nanos` is newer than all of `values`.
     public boolean lacksWrite(Item item, List<String> values, long nanos) {
         Map.Entry<Long, Long> newest =
                 newestSent.getOrDefault(item, Collections.emptyNavigableMap()).lowerEntry(nanos);
         return newest != null && values.stream().allMatch(value -> isOlder(value, newest.getValue()));
     }
 
-    /// A write with an unknown outcome may take effect at any later time.
+    /// Returns whether the write of `value` had finished before `nanos`. A write with an unknown outcome never
+    /// finishes, because it may take effect at any later time.
     private boolean isOlder(String value, long nanos) {
         Recorded write = writesByValue.get(value);
         return write == null || (write.outcome() != Recorded.Outcome.UNKNOWN && write.endNanos() < nanos);
     }
 
-    /// Whether a write of this history has the value.
+    /// Returns whether a write in this history has the value.
     public boolean knows(String value) {
         return writesByValue.containsKey(value);
     }
@@ -87,7 +89,7 @@ public final class History {
         return operations.stream().filter(this::isStale).count();
     }
 
-    /// The number of writes that were refused, although a read returned their value.
+    /// Returns the number of writes that were refused although a read returned their value.
     public long refusedButRead() {
         return operations.stream()
                 .filter(operation -> !operation.isWrite())
@@ -98,8 +100,8 @@ public final class History {
                 .count();
     }
 
-    /// The keys must not have existed before the first operation. Of concurrent values it judges the first, which
-    /// is the one that `GET` returns.
+    /// Checks whether the history is linearizable. The keys must not have existed before the first operation. If a
+    /// read returned concurrent values, only the first is checked, because `GET` would return that value.
     public Linearizable linearizable() {
         List<Operation> history = operations.stream().map(History::operationOf).toList();
         return switch (new LinearizabilityChecker(RUNS_MAX).check(history)) {

@@ -27,17 +27,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the HTTP pages of local nodes, which it takes by their index. Thread-safe.
+/// Queries the HTTP endpoints of local nodes. Methods identify a node by its index. Thread-safe.
 public final class Inspector implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int OK = 200;
 
-    /// What the replica on one node holds of a key.
+    /// The state of a key in the replica on one node.
     ///
-    /// @param values empty if the key does not exist there; several if they are concurrent
-    /// @param leader the name of the node that the replica follows; null if it knows none, or if there are no
-    ///     leaders
+    /// @param values the values of the key; empty if the key does not exist there, and several if they are
+    ///     concurrent
+    /// @param leader the name of the replica's leader; null if the replica knows no leader or the protocol has none
     public record Replica(List<String> values, @Nullable String leader) {
 
         public Replica {
@@ -53,7 +53,7 @@ public final class Inspector implements AutoCloseable {
         this.nodes = List.copyOf(nodes);
     }
 
-    /// The response to a GET request, whatever its status.
+    /// Sends a GET request and returns the response, even if its status is an error.
     public HttpResponse<byte[]> fetch(int node, String path) throws IOException, InterruptedException {
         return client.send(requestOf(node, path).build(), HttpResponse.BodyHandlers.ofByteArray());
     }
@@ -87,14 +87,14 @@ public final class Inspector implements AutoCloseable {
         }
     }
 
-    /// The document of `/status`.
+    /// Returns the node's `/status` document.
     ///
     /// @param withPartitions whether to list the replicas of each partition
     public NodeStatus status(int node, boolean withPartitions) throws IOException, InterruptedException {
         return StatusJson.read(get(node, "/status?partitions=" + withPartitions));
     }
 
-    /// For each partition, the indexes of its replicas in the order of the partition map.
+    /// Returns the indexes of each partition's replicas, in the order of the partition map.
     public List<List<Integer>> replicas(int node) throws IOException, InterruptedException {
         NodeStatus.Partitions partitions = status(node, true).partitions();
         if (partitions == null || partitions.each() == null) {
@@ -105,8 +105,9 @@ public final class Inspector implements AutoCloseable {
                 .toList();
     }
 
-    /// For each partition, the index of the node to which Redis Cluster clients are sent. While all nodes are up,
-    /// that is the preferred leader in spread `raft` namespaces, and the proposer in `paxos` namespaces.
+    /// Returns, for each partition, the index of the node to which Redis Cluster clients are sent. While all nodes
+    /// are up, that node is the preferred leader in spread `raft` namespaces and the proposer in `paxos`
+    /// namespaces.
     public List<Integer> preferredLeaders(int node) throws IOException, InterruptedException {
         Partitions partitions = new Partitions(replicas(node).size());
         List<Reply> ports =
@@ -133,13 +134,13 @@ public final class Inspector implements AutoCloseable {
                 .toList();
     }
 
-    /// The index of the node with a name; -1 if there is none.
+    /// Returns the index of the node with this name, or -1 if there is none.
     public int indexOf(@Nullable String name) {
         return nodes.stream().map(DevNode::name).toList().indexOf(name);
     }
 
-    /// The value of a series in `/metrics`, such as `murmur_transactions_total{outcome="retried"}`; 0 if there is
-    /// none.
+    /// Returns the value of a series in `/metrics`, such as `murmur_transactions_total{outcome="retried"}`. Returns
+    /// 0 if the series does not exist.
     public double metric(int node, String series) throws IOException, InterruptedException {
         return new String(get(node, "/metrics"), StandardCharsets.UTF_8)
                 .lines()
@@ -152,7 +153,7 @@ public final class Inspector implements AutoCloseable {
         return StatusJson.readPlan(get(node, "/plan"));
     }
 
-    /// Carries out an action of `murmur plan`.
+    /// Executes an action of `murmur plan`.
     public void order(int node, String action, List<String> words) throws IOException, InterruptedException {
         StringBuilder path = new StringBuilder("/plan?cluster=" + plan(node).cluster() + "&action=" + action);
         words.forEach(word -> path.append("&word=").append(URLEncoder.encode(word, StandardCharsets.UTF_8)));
@@ -162,7 +163,8 @@ public final class Inspector implements AutoCloseable {
         var _ = bodyOf(node, client.send(request, HttpResponse.BodyHandlers.ofByteArray()));
     }
 
-    /// Reads a key from the store of one node. Unlike a client's read, this asks no other node and repairs nothing.
+    /// Reads a key from the local storage of one node. Unlike a client's read, this contacts no other node and
+    /// repairs nothing.
     public Replica replica(int node, String key) throws IOException, InterruptedException {
         String hex = HexFormat.of().formatHex(key.getBytes(StandardCharsets.UTF_8));
         Explanation found = StatusJson.readExplanation(get(node, "/explain?local=true&keyhex=" + hex));

@@ -4,14 +4,15 @@ import io.murmur.cluster.ring.Partitions;
 import io.murmur.machine.Key;
 import java.util.List;
 
-/// The keys that one command writes or reads: one key, or two in different Raft groups for a commit protocol.
+/// The keys that one command writes or reads. A commit protocol has two keys in different Raft groups, and every
+/// other protocol has one key.
 public record Item(Protocol protocol, List<String> keys) {
 
     public Item {
         keys = List.copyOf(keys);
     }
 
-    /// The key `namespace:{tag}name`, with a tag that puts it into a partition.
+    /// Returns the key `namespace:{tag}name`, with a hash tag that puts the key into the given partition.
     public static String keyIn(int partition, Partitions partitions, String namespace, String name) {
         for (int tag = 0; ; tag++) {
             String prefix = namespace + ":{" + tag + "}";
@@ -21,19 +22,20 @@ public record Item(Protocol protocol, List<String> keys) {
         }
     }
 
-    /// The first key.
+    /// Returns the first key.
     public String key() {
         return keys.getFirst();
     }
 
-    /// The command that gives all keys this value.
+    /// Returns the command that sets all keys to `value`.
     public List<String> write(String value) {
         return protocol.isCommit()
                 ? List.of("MSET", keys.getFirst(), value, keys.getLast(), value)
                 : List.of("SET", key(), value);
     }
 
-    /// The command that reads all keys. In leaderless namespaces it also returns concurrent values.
+    /// Returns the command that reads all keys. In leaderless namespaces, the command also returns concurrent
+    /// values.
     public List<String> read() {
         return protocol.isCommit()
                 ? List.of("MGET", keys.getFirst(), keys.getLast())

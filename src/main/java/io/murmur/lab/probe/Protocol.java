@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.List;
 import java.util.Locale;
 
-/// The six ways to synchronise data, and the settings of a namespace for each.
+/// The six protocols that the lab and the playground compare, each with the namespace settings that select it.
 public enum Protocol {
     ACTIVE("protocol=active write-quorum=majority read-quorum=majority"),
     PASSIVE("protocol=passive write-quorum=1 read-quorum=1"),
@@ -19,18 +19,18 @@ public enum Protocol {
         this.settings = settings;
     }
 
-    /// Its name for users.
+    /// Returns the name that users see, such as `two-phase`.
     @JsonValue
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /// The settings as arguments of `murmur plan namespace`.
+    /// Returns the settings as arguments for `murmur plan namespace`.
     public List<String> settings() {
         return List.of(settings.split(" ", -1));
     }
 
-    /// The configuration of a namespace with this protocol.
+    /// Returns the configuration of a namespace with this protocol.
     public String hocon(String namespace) {
         return "murmur.namespaces." + namespace + " { "
                 + String.join(", ", settings()).replace("=", " = ") + " }";
@@ -40,7 +40,8 @@ public enum Protocol {
         return this == ACTIVE || this == PASSIVE;
     }
 
-    /// Whether it is a commit protocol. That runs only if a command has keys in two Raft groups.
+    /// Returns whether this is two-phase or three-phase commit. These protocols run only for commands with keys in
+    /// more than one Raft group.
     public boolean isCommit() {
         return this == TWO_PHASE || this == THREE_PHASE;
     }

@@ -3,13 +3,13 @@ package io.murmur.lab.probe;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A read or write as its client saw it. Times are from [System#nanoTime].
+/// A read or write as its client saw it. The times come from [System#nanoTime].
 ///
-/// @param node the index of the node that got the command
-/// @param values the value of a write, or all values that a read returned. They have no padding, and a missing key
-///     of a pair is an empty text
-/// @param error the error reply, or why there was no reply; empty if the command was acknowledged
-/// @param delays null unless the command was sent with `KV.DELAYS`
+/// @param node the index of the node that received the command
+/// @param values the value of a write, or all values that a read returned, without padding. A missing key in a read
+///     of two keys is an empty string
+/// @param error the error reply, or the reason why there was no reply; empty if the command was acknowledged
+/// @param delays the breakdown of the latency; null unless the command was traced with `KV.DELAYS`
 public record Recorded(
         int node,
         Item item,
@@ -27,14 +27,14 @@ public record Recorded(
     public enum Outcome {
         ACKNOWLEDGED,
 
-        /// It had no effect.
+        /// The command had no effect.
         REFUSED,
 
-        /// It may have had an effect, or may still have one.
+        /// The command may have taken effect, or may still take effect later.
         UNKNOWN
     }
 
-    /// Where the time before the reply went, according to the node.
+    /// The breakdown of a command's latency, as reported by the node.
     public record Delays(double networkMillis, double processingMillis, double waitingMillis) {
 
         public double totalMillis() {

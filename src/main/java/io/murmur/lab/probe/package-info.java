@@ -1,8 +1,8 @@
-/// What the lab and the playground do with a local cluster: they send commands, record their outcomes, look at each
-/// replica, and check the history.
+/// The tools with which the lab and the playground examine a local cluster. They send commands, record the outcomes,
+/// read each replica, and check the history.
 ///
-/// A [Client] produces [Recorded] operations, a [History] judges them, and an [Inspector] reads the HTTP pages of
-/// nodes.
+/// A [Client] produces [Recorded] operations, a [History] checks them, and an [Inspector] queries the HTTP endpoints
+/// of nodes.
 @NullMarked
 package io.murmur.lab.probe;
 

@@ -7,10 +7,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Finds out which node has sent a message. All connections come from the same address, so only their content tells.
+/// Identifies the node that sent a message. All connections come from the loopback address, so the sender can be
+/// determined only from the content. Thread-safe.
 ///
-/// Each heartbeat announces the link port of its sender. That identifies the sender's id in all later frames, and the
-/// sender's Pekko process in all later envelopes. Thread-safe.
+/// Each heartbeat contains the link port of its sender. From a heartbeat, this class learns which node has the
+/// sender's node id and Pekko process id. Later frames and Pekko envelopes are identified by those ids.
 final class Callers {
 
     static final int UNKNOWN = -1;
@@ -19,12 +20,12 @@ final class Callers {
     private final Map<NodeId, Integer> byId = new ConcurrentHashMap<>();
     private final Map<Long, Integer> byProcess = new ConcurrentHashMap<>();
 
-    /// @param linkPorts of all nodes, in their order
+    /// @param linkPorts the link port of each node, by node index
     Callers(List<Integer> linkPorts) {
         this.linkPorts = List.copyOf(linkPorts);
     }
 
-    /// The index of the sender, or [#UNKNOWN].
+    /// Returns the index of the sending node, or [#UNKNOWN].
     int identify(@Nullable FrameOutline frame, @Nullable Long process) {
         int caller = frame == null ? UNKNOWN : senderOf(frame);
         if (process == null) {

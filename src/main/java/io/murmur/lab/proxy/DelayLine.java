@@ -8,10 +8,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 
-/// Writes messages to a socket after their delays, and in order. One thread at a time may call it.
+/// Writes messages to a socket in order, each after its delay. Only one thread at a time may call it.
 final class DelayLine {
 
-    /// With more waiting bytes, the caller blocks, as it would on a full TCP window.
+    /// The maximum size of the queued messages. Beyond it, the sender blocks, as it would on a full TCP window.
     private static final int WAITING_BYTES_MAX = 128 << 20;
 
     private static final long LATE_NANOS_MAX = 500_000;
@@ -26,10 +26,11 @@ final class DelayLine {
     private final BlockingQueue<Delayed> waiting = new LinkedBlockingQueue<>();
     private final Semaphore room = new Semaphore(WAITING_BYTES_MAX);
 
-    /// By how much the writing thread usually wakes too late. It asks to be woken that much earlier.
+    /// The moving average of how late the writer thread wakes up. The thread compensates by asking to be woken that
+    /// much earlier.
     private long lateNanos;
 
-    /// @param close closes the connection; called once, after the last message or after a failed write
+    /// @param close closes the connection. It is called once, after the last message or after a failed write
     DelayLine(Socket socket, Runnable close) {
         this.socket = socket;
         this.close = close;
@@ -38,7 +39,7 @@ final class DelayLine {
 
     void send(byte[] message, long delayNanos) throws IOException {
         if (delayNanos == 0 && room.availablePermits() == WAITING_BYTES_MAX) {
-            // Nothing waits or is being written, so the message need not change threads.
+            // No message is queued or being written, so this thread can write the message directly.
             socket.getOutputStream().write(message);
         } else {
             room.acquireUninterruptibly(message.length);
@@ -46,7 +47,7 @@ final class DelayLine {
         }
     }
 
-    /// Closes the connection after the waiting messages and this delay.
+    /// Closes the connection after the queued messages have been written and this delay has passed.
     void end(long delayNanos) {
         waiting.add(new Delayed(END, System.nanoTime() + delayNanos));
     }
@@ -58,7 +59,8 @@ final class DelayLine {
                 room.release(next.message().remaining());
             }
         } catch (IOException | InterruptedException _) {
-            // The receiver has gone. A caller that waits for room continues, and finds its own socket closed.
+            // The receiver has disconnected. Unblock a sender that waits for queue capacity. It will find its own
+            // socket closed.
             room.release(2 * WAITING_BYTES_MAX);
         } finally {
             close.run();

@@ -16,15 +16,16 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/// Listens on the ports at which nodes expect each other, and forwards to the ports on which they really listen.
-/// Nodes are counted from 0. Thread-safe.
+/// A TCP proxy between the nodes of a local cluster that delays or drops their messages. It listens on the ports that
+/// the nodes advertise, and forwards to the ports on which they really listen. Nodes are identified by their index,
+/// counted from 0. Thread-safe.
 public final class FaultProxy implements AutoCloseable {
 
     /// The ports of one node.
     ///
-    /// @param internal where other nodes reach its remoting, and the proxy listens
-    /// @param links the same for its links
-    /// @param behind where the node listens
+    /// @param internal the proxy's port for the node's Pekko remoting
+    /// @param links the proxy's port for the node's direct links
+    /// @param behind the ports on which the node itself listens
     public record Route(int internal, int links, NodePlace.BehindProxy behind) {}
 
     private final List<Route> routes;
@@ -47,9 +48,9 @@ public final class FaultProxy implements AutoCloseable {
         return routes.get(node);
     }
 
-    /// Accepts connections to a node.
+    /// Starts to accept connections for a node.
     ///
-    /// @throws IOException if one of its ports is taken
+    /// @throws IOException if one of the node's proxy ports is in use
     public synchronized void listen(int node) throws IOException {
         stopListening(node);
         Route route = routes.get(node);
@@ -96,7 +97,8 @@ public final class FaultProxy implements AutoCloseable {
         }
     }
 
-    /// Refuses connections to a node. That is how the others notice at once that its process has ended.
+    /// Stops accepting connections for a node. The refused connections tell the other nodes immediately that its
+    /// process has exited.
     public synchronized void stopListening(int node) {
         listeners.getOrDefault(node, List.of()).forEach(FaultProxy::closeQuietly);
         listeners.remove(node);
@@ -106,7 +108,7 @@ public final class FaultProxy implements AutoCloseable {
         return qualities.get(from * routes.size() + to);
     }
 
-    /// Sets both directions between two nodes.
+    /// Sets the quality of the link between two nodes, in both directions.
     public void set(int one, int other, LinkQuality quality) {
         qualities.set(one * routes.size() + other, quality);
         qualities.set(other * routes.size() + one, quality);
@@ -121,7 +123,7 @@ public final class FaultProxy implements AutoCloseable {
         }
     }
 
-    /// Runs a task while a node receives nothing. What it sends still arrives.
+    /// Runs a task while all messages to the node are dropped. Messages from the node still arrive.
     public void whileDeaf(int node, Interruptible task) throws IOException, InterruptedException {
         int size = routes.size();
         List<LinkQuality> before =
@@ -142,7 +144,8 @@ public final class FaultProxy implements AutoCloseable {
         void run() throws IOException, InterruptedException;
     }
 
-    /// Reports each frame that is passed on. The observer runs on the threads of the proxy, and must not block.
+    /// Sets the observer that is notified of each forwarded frame. The observer runs on the proxy's threads and
+    /// must not block.
     public void observe(Consumer<Transit> newObserver) {
         observer = newObserver;
     }
@@ -165,7 +168,8 @@ public final class FaultProxy implements AutoCloseable {
         relays.remove(relay);
     }
 
-    /// Uses a platform thread, so that busy clients in this process do not delay messages.
+    /// Starts a daemon thread. It is a platform thread, so that the virtual threads of busy clients in this process
+    /// do not delay messages.
     static void startThread(Runnable task) {
         Thread.ofPlatform().name("murmur-proxy").daemon(true).start(task);
     }
@@ -174,7 +178,7 @@ public final class FaultProxy implements AutoCloseable {
         try {
             socket.close();
         } catch (IOException _) {
-            // The socket is closed even then.
+            // The socket is closed even if `close` throws.
         }
     }
 }

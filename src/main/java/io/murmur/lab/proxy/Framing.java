@@ -9,17 +9,18 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// The two kinds of connection between nodes, and how each divides its bytes into messages.
+/// The two kinds of connection between nodes, and how each splits its byte stream into messages.
 enum Framing {
-    /// A direct link. Each message is a frame, or empty.
+    /// A direct link. Each message contains one frame or is empty.
     LINK(0, ByteOrder.BIG_ENDIAN),
 
-    /// Pekko's remoting. It begins with a magic number and a stream id, and each message is an envelope.
+    /// Pekko's remoting. The connection begins with a magic number and a stream id, and each message is a Pekko
+    /// envelope.
     REMOTING(5, ByteOrder.LITTLE_ENDIAN);
 
     private static final int MESSAGE_BYTES_MAX = 64 << 20;
 
-    // Positions in an envelope, counted from the length before it. See Pekko's EnvelopeBuffer.
+    // Offsets of fields in an envelope, counted from the start of its length prefix. See Pekko's EnvelopeBuffer.
     private static final int PROCESS_AT = Integer.BYTES + 4;
     private static final int SERIALIZER_AT = Integer.BYTES + 12;
     private static final int MANIFEST_TAG_AT = Integer.BYTES + 24;
@@ -32,12 +33,12 @@ enum Framing {
         this.isBigEndian = order.equals(ByteOrder.BIG_ENDIAN);
     }
 
-    /// How many bytes the caller sends before its first message.
+    /// Returns the number of bytes that the connecting node sends before its first message.
     int greetingBytes() {
         return greetingBytes;
     }
 
-    /// Reads the next message, including its length.
+    /// Reads the next message, including its length prefix.
     byte[] read(DataInputStream in) throws IOException {
         byte[] head = new byte[Integer.BYTES];
         in.readFully(head);
@@ -58,20 +59,22 @@ enum Framing {
         return this == REMOTING && message.length >= MANIFEST_TAG_AT + Integer.BYTES;
     }
 
-    /// The random number of the Pekko process that has sent a message; null on a link.
+    /// Returns the random id of the Pekko process that sent the message, or null if the message is not a Pekko
+    /// envelope.
     @Nullable
     Long processOf(byte[] message) {
         return isEnvelope(message) ? viewOf(message).getLong(PROCESS_AT) : null;
     }
 
-    /// The frame in a message; null if it carries something else.
+    /// Returns the frame in a message, or null if the message carries something else.
     @Nullable
     FrameOutline frameIn(byte[] message) {
         int start = this == LINK ? Integer.BYTES : payloadAt(message);
         return start < message.length ? FrameOutline.of(message, start, message.length - start) : null;
     }
 
-    /// The payload follows the manifest, which nodes never compress. Returns the end if there is no frame.
+    /// Returns the offset of the frame in an envelope, or the length of the message if it has no frame. The frame
+    /// follows the manifest, which nodes never compress.
     private int payloadAt(byte[] message) {
         ByteBuffer view = viewOf(message);
         if (!isEnvelope(message) || view.getInt(SERIALIZER_AT) != FrameSerializer.IDENTIFIER) {

@@ -10,11 +10,11 @@ import java.net.Socket;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/// One connection from a node to another one, with a thread for each direction.
+/// Forwards one connection from a node (the caller) to another node (the callee), with one thread for each direction.
 ///
-/// A cut link drops whole messages and keeps the connection. Both kinds of connection tolerate that, and nothing from
-/// the time of the cut arrives later. Messages pass without delay while the caller is unknown, which is the case only
-/// before its first heartbeat.
+/// While the link is cut, the relay drops whole messages and keeps the connection open. Both kinds of connection
+/// tolerate that, and no message sent during the cut arrives later. Messages pass without delay while the caller is
+/// unknown, which is only before its first heartbeat.
 final class Relay {
 
     private final FaultProxy proxy;

@@ -3,10 +3,10 @@ package io.murmur.lab.proxy;
 import io.murmur.wire.message.MessageKind;
 import java.util.List;
 
-/// A frame that the proxy has passed on. Nodes are counted from 0.
+/// A frame that the proxy has forwarded. Nodes are identified by their index, counted from 0.
 ///
-/// @param bytes its size on the wire, without the headers of TCP and IP
-/// @param kinds of its messages
+/// @param bytes the size of the frame on the wire, without TCP and IP headers
+/// @param kinds the kinds of the messages in the frame
 public record Transit(int from, int to, int bytes, List<MessageKind> kinds) {
 
     public Transit {

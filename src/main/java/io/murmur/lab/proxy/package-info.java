@@ -1,7 +1,8 @@
-/// A proxy between the nodes of a local cluster, which delays or drops their messages. It runs in the process of
-/// `murmur lab` or `murmur dev`, so it needs no privileges, and nodes need no code that injects faults.
+/// A proxy that delays or drops the messages between the nodes of a local cluster. It runs in the process of `murmur
+/// lab` or `murmur dev`, so it needs no privileges, and the nodes need no fault-injection code.
 ///
-/// Entry: [FaultProxy]. It reads the traffic to learn who is calling, so it does not work with TLS between nodes.
+/// The entry point is [FaultProxy]. It reads the traffic to identify the sending node, so it does not work with TLS
+/// between nodes.
 @NullMarked
 package io.murmur.lab.proxy;
 
