@@ -71,7 +71,7 @@ final class Backups {
         // Without --accept-loss the command ends with exit code 1 in any case.
         questions.await(
                 "all nodes answer murmur recover",
-                () -> questions.command(0, "recover", "--nodes", names).output().contains("say --accept-loss, too"));
+                () -> questions.command(0, "recover", "--nodes", names).output().contains("Nothing was done. To "));
         questions.succeed(0, "recover", "--nodes", names, "--accept-loss");
         for (int node : nodes) {
             questions.awaitReady(node);

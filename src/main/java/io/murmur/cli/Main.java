@@ -49,7 +49,7 @@ public final class Main {
     }
 
     public static void main(String[] arguments) {
-        // Netty would note the stack of every 128th buffer. Tests leave that on.
+        // Turn off Netty's leak detection, which records a stack trace for every 128th buffer. Tests keep it on.
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
         HostNames.forgetQuickly();
         System.exit(new Main(new ThisProcess(), System.getenv())
@@ -58,14 +58,16 @@ public final class Main {
                 .execute(arguments));
     }
 
-    /// A key can begin with `@`, which picocli would otherwise replace with the content of a file.
+    /// Returns whether the command takes keys as arguments. A key can begin with `@`, and picocli would replace
+    /// such an argument with the content of a file.
     private static boolean takesKeys(String[] arguments) {
         return arguments.length > 0 && (arguments[0].equals("restore") || arguments[0].equals("explain"));
     }
 
-    /// The command line with all commands.
+    /// Builds the picocli command line with all subcommands.
     ///
-    /// @param program the class whose `main` runs this command line; `murmur dev` starts its nodes with it
+    /// @param program the class whose `main` method runs this command line. `murmur dev` starts its nodes with this
+    ///     class
     public CommandLine commandLine(Class<?> program) {
         Surroundings surroundings = new Surroundings(program.getName(), environment, ProcessControl.OWN, isTerminal());
         return new CommandLine(new MurmurCommand())

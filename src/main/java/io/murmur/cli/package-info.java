@@ -1,7 +1,7 @@
-/// The command line of Murmur.
+/// The command-line interface of Murmur.
 ///
-/// [io.murmur.cli.Main] assembles the commands, each of which has a package of its own. Results go to standard output,
-/// logs and errors to standard error. Every command ends with one of [io.murmur.tool.ExitCode].
+/// [io.murmur.cli.Main] assembles the commands, each of which has its own package. Results go to standard output.
+/// Logs and errors go to standard error. Every command exits with a code from [io.murmur.tool.ExitCode].
 @NullMarked
 package io.murmur.cli;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Order(2)
 final class RestorePathTest {
 
-    private static final String SERVES = "They answer and acknowledge again";
+    private static final String SERVES = "The nodes serve reads and writes again";
 
     @TempDir
     private Path folder = Path.of("");
@@ -71,7 +71,7 @@ final class RestorePathTest {
             nodes.stop(2, 3);
             awaitRecoverSays(nodes, "--nodes n1", "add --keep-newer");
             nodes.recover(1, "--nodes n1 --accept-loss").assertIs(1, "superseded the backups restored on n1");
-            nodes.recover(1, "--nodes n1 --keep-newer").assertIs(1, "say --accept-loss, too");
+            nodes.recover(1, "--nodes n1 --keep-newer").assertIs(1, "these nodes, add --accept-loss");
 
             nodes.stop(1);
             for (int node = 1; node <= 3; node++) {
@@ -79,7 +79,7 @@ final class RestorePathTest {
             }
             nodes.start(1, 2, 3);
             nodes.awaitSaid(1, "lost data");
-            awaitRecoverSays(nodes, "--nodes n1,n2,n3", "say --accept-loss, too");
+            awaitRecoverSays(nodes, "--nodes n1,n2,n3", "these nodes, add --accept-loss");
             nodes.recover(1, "--nodes n1,n2,n3 --accept-loss").assertIs(0, SERVES);
             for (int node = 1; node <= 3; node++) {
                 assertServes(nodes, node, "old");
@@ -94,7 +94,7 @@ final class RestorePathTest {
             nodes.start(1, 2, 3);
             nodes.awaitSaid(2, "blank");
             nodes.awaitSaid(3, "blank");
-            awaitRecoverSays(nodes, "--nodes n1", "say --accept-loss, too");
+            awaitRecoverSays(nodes, "--nodes n1", "these nodes, add --accept-loss");
             var recovered = CompletableFuture.supplyAsync(
                     () -> nodes.recover(1, "--nodes n1 --accept-loss"), Thread::startVirtualThread);
             nodes.restartInPlaceOfLost(2);
@@ -119,7 +119,7 @@ final class RestorePathTest {
             }
             trial.restore(1, backup(1));
             trial.start(1);
-            awaitRecoverSays(trial, "--nodes n1", "say --accept-loss, too");
+            awaitRecoverSays(trial, "--nodes n1", "these nodes, add --accept-loss");
             trial.recover(1, "--nodes n1 --accept-loss --wait 1").assertIs(1, "more nodes to be started");
 
             // Each node is restarted in the middle of the recovery.

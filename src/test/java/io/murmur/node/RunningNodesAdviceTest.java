@@ -169,7 +169,7 @@ final class RunningNodesAdviceTest {
 
     @Test
     void recoverTakesTheNamesThatItAsksFor() throws Exception {
-        String wouldDo = "Nothing was done. To go on with these nodes, say --accept-loss, too";
+        String wouldDo = "Nothing was done. To continue with these nodes, add --accept-loss";
         String needless = "no recovery is needed";
         awaitRecoverSays("n9 is not a node of this cluster; its nodes are n0, n1, n2", "--nodes", "n0,n9");
         awaitRecoverSays("n2 is running: name it, too, or stop it", "--nodes", "n0,n1");
@@ -205,7 +205,7 @@ final class RunningNodesAdviceTest {
         assertTrue(node(2).beginsAnew());
         start(2);
         String said = ended.get();
-        assertTrue(said.contains("They answer and acknowledge again"), said);
+        assertTrue(said.contains("The nodes serve reads and writes again"), said);
         awaitAllInTouch();
         assertEquals("\"value\"", ask(2, "GET", "key"));
 

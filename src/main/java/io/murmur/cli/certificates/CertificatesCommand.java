@@ -26,14 +26,14 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// `murmur certificates`: makes and renews certificates.
+/// Implements `murmur certificates`, which creates and renews the TLS certificates of a cluster.
 @Command(
         name = "certificates",
         description = {
-            "Makes an authority, and certificates for nodes and clients that it signs.",
-            "Each gets NAME.pem and NAME-key.pem. Run it again for more: the authority is the same, and files that are"
-                    + " there stay as they are.",
-            "With --renew, and no names, it renews the certificates that it has made."
+            "Creates a certificate authority, and uses it to sign certificates for nodes and clients.",
+            "Each node or client gets NAME.pem and NAME-key.pem. Run the command again to add more. It"
+            + " reuses the authority and does not change existing files.",
+            "With --renew and no names, it renews the certificates that it has created."
         },
         mixinStandardHelpOptions = true)
 public final class CertificatesCommand implements Callable<Integer> {
@@ -47,22 +47,22 @@ public final class CertificatesCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--folder", paramLabel = "FOLDER", description = "Where the files are. Default: tls.")
+    @Option(names = "--folder", paramLabel = "FOLDER", description = "The directory for the files. Default: tls.")
     private Path folder = Path.of("tls");
 
-    @Option(names = "--client", paramLabel = "NAME", description = "A client. May be given several times.")
+    @Option(names = "--client", paramLabel = "NAME", description = "Create a certificate for this client. May be repeated.")
     private List<String> clients = List.of();
 
     @Option(
             names = "--renew",
-            description = "Renew all certificates in the folder that its authority has signed, for the same names and"
-                    + " keys; and the authority, if it would expire before them.")
+            description = "Renew all certificates in the directory that its authority has signed, keeping their"
+            + " names and keys. Also renew the authority if it would expire before them.")
     private boolean renew;
 
     @Parameters(
             paramLabel = "NODE=HOST",
-            description = "A node and the host that others reach it by; several with commas. On its own machine it is"
-                    + " localhost, too.")
+            description = "A node's name and the host at which others reach it. Separate several hosts with"
+            + " commas. The certificate is also valid for localhost.")
     private List<String> nodes = List.of();
 
     @Override
@@ -85,7 +85,7 @@ public final class CertificatesCommand implements Callable<Integer> {
         for (Map.Entry<String, List<String>> entry : hosts.entrySet()) {
             String name = entry.getKey();
             if (files.has(name)) {
-                say(files, name, " is there and stays as it is" + lack(files, name, entry.getValue()));
+                say(files, name, " exists and was not changed" + lack(files, name, entry.getValue()));
             } else {
                 OwnKey own = authority.issue(name, entry.getValue(), LASTS);
                 files.write(name, own);
@@ -98,14 +98,14 @@ public final class CertificatesCommand implements Callable<Integer> {
             }
         }
         if (isNew) {
-            say("Each node needs " + AUTHORITY
-                    + ".pem and its own two files. Only the owner of a key can read it: let the"
-                    + " user that runs the node do so, too (chown).");
+            say("Each node needs " + AUTHORITY + ".pem and its own two files. Only the owner of a key file can read it,"
+            + " so give it to the user that runs the node (chown).");
         }
         return ExitCode.OK;
     }
 
-    /// The hosts that a certificate does not name although they were asked for, as the end of a sentence.
+    /// Describes the requested hosts that an existing certificate does not cover. Returns the end of a message, or
+    /// an empty string if the certificate covers all hosts.
     private static String lack(KeyFolder files, String name, List<String> hosts) throws IOException {
         X509Certificate certificate = OwnKey.readCertificate(files.certificate(name));
         List<String> lacking = hosts.stream()
@@ -161,7 +161,7 @@ public final class CertificatesCommand implements Callable<Integer> {
             files.replace(name, renewed);
             say(files, name, " renewed, until " + endOf(renewed));
         } else {
-            say(files, name, " is signed by another authority and stays as it is");
+            say(files, name, " is signed by another authority and was not renewed");
         }
     }
 
@@ -177,7 +177,7 @@ public final class CertificatesCommand implements Callable<Integer> {
         spec.commandLine().getOut().println(sentence);
     }
 
-    /// The hosts of each name; none for clients.
+    /// Parses the arguments into the list of hosts for each certificate name. The list of a client is empty.
     private Map<String, List<String>> hosts() {
         Map<String, List<String>> hosts = new LinkedHashMap<>();
         for (String node : nodes) {
@@ -193,7 +193,7 @@ public final class CertificatesCommand implements Callable<Integer> {
         }
         clients.forEach(client -> add(client, List.of(), hosts));
         if (hosts.isEmpty()) {
-            throw wrong("For whom? Name nodes, such as n0=10.0.0.1, or --client NAME");
+            throw wrong("Name at least one node, such as n0=10.0.0.1, or use --client NAME");
         }
         return hosts;
     }
@@ -201,8 +201,8 @@ public final class CertificatesCommand implements Callable<Integer> {
     private void add(String name, List<String> own, Map<String, List<String>> hosts) {
         if (!NAME.matcher(name).matches() || name.equals(AUTHORITY) || name.endsWith("-key")) {
             throw wrong("\"" + name
-                    + "\" cannot be the name of a file here: take letters, digits, dots, dashes and underscores,"
-                    + " and neither " + AUTHORITY + " nor ...-key");
+                    + "\" cannot be the name of a file here: use letters, digits, dots, dashes and underscores."
+                    + " The name " + AUTHORITY + " and names that end in -key are reserved");
         }
         if (hosts.put(name, own) != null) {
             throw wrong(name + " is there twice; each needs a name of its own");

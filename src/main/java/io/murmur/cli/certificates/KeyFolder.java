@@ -16,7 +16,8 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A folder with certificates and their keys: `NAME.pem` and `NAME-key.pem`. Keys that are there are never changed.
+/// A directory with certificates (`NAME.pem`) and their private keys (`NAME-key.pem`). Existing keys are never
+/// changed.
 record KeyFolder(Path path) {
 
     private static final String CERTIFICATE = ".pem";
@@ -32,7 +33,7 @@ record KeyFolder(Path path) {
         return path.resolve(name + KEY);
     }
 
-    /// The names of all certificates, in ascending order.
+    /// Returns the names of all certificates, in ascending order.
     List<String> names() throws IOException {
         try (Stream<Path> files = Files.list(path)) {
             return files.map(file -> file.getFileName().toString())
@@ -43,9 +44,9 @@ record KeyFolder(Path path) {
         }
     }
 
-    /// Whether certificate and key are there.
+    /// Returns whether both the certificate and the key with this name exist.
     ///
-    /// @throws CommandFailed if only one of them is
+    /// @throws CommandFailed if only one of the two files exists
     boolean has(String name) throws CommandFailed {
         boolean hasCertificate = Files.exists(certificate(name));
         boolean hasKey = Files.exists(key(name));
@@ -55,7 +56,7 @@ record KeyFolder(Path path) {
                     (hasKey
                                     ? key(name) + " is there without " + certificate(name)
                                     : certificate(name) + " is there without " + key(name))
-                            + "; bring the other one back, or move this one away to have new ones");
+                            + "; restore the missing file, or move this one away to create a new pair");
         }
         return hasKey;
     }
@@ -64,7 +65,7 @@ record KeyFolder(Path path) {
         return OwnKey.read(certificate(name), key(name));
     }
 
-    /// Writes both files. Only their owner can read the key.
+    /// Writes the certificate and the key. Only the owner of the key file can read it.
     void write(String name, OwnKey own) throws IOException {
         Files.createDirectories(path);
         Files.createFile(key(name), FOR_OWNER);
@@ -72,8 +73,8 @@ record KeyFolder(Path path) {
         Files.writeString(certificate(name), own.certificateText(), StandardOpenOption.CREATE_NEW);
     }
 
-    /// Replaces a certificate in one step, so that a node that reads it meets the old or the new one. Whoever could
-    /// read it still can.
+    /// Replaces a certificate atomically, so that a running node reads either the old or the new file. The new file
+    /// keeps the owner, the group and the permissions of the old one.
     void replace(String name, X509Certificate certificate) throws IOException {
         Path file = certificate(name).toRealPath();
         Path written = Files.writeString(file.resolveSibling(file.getFileName() + ".new"), OwnKey.textOf(certificate));

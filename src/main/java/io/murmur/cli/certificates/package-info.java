@@ -1,6 +1,6 @@
-/// `murmur certificates`: makes an authority, and certificates for nodes and clients.
+/// Implements `murmur certificates`, which creates a certificate authority and certificates for nodes and clients.
 ///
-/// Entry: [io.murmur.cli.certificates.CertificatesCommand].
+/// The entry point is [io.murmur.cli.certificates.CertificatesCommand].
 @NullMarked
 package io.murmur.cli.certificates;
 

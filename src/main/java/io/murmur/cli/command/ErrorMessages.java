@@ -13,7 +13,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.ParseResult;
 
-/// Prints errors: a sentence for expected ones, a stack trace for all others.
+/// Reports the exception of a failed command and chooses the exit code. Expected errors get a short message, and all
+/// others get a stack trace.
 public final class ErrorMessages implements IExecutionExceptionHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(ErrorMessages.class);
@@ -35,7 +36,7 @@ public final class ErrorMessages implements IExecutionExceptionHandler {
                 yield ExitCode.FAILURE;
             }
             default -> {
-                err.println("murmur: failed in a way nobody thought of; please report it with what follows");
+                err.println("murmur: unexpected error; please report it with the following details");
                 err.flush();
                 LOG.error("{} failed", command.getCommandName(), failure);
                 yield ExitCode.FAILURE;

@@ -18,14 +18,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The options that say as which user a command asks nodes, and how it reaches them. A password is never an argument:
-/// all users of a machine can see those.
+/// The options that set the credentials and the TLS certificates with which a command connects to nodes. A password
+/// is never passed as an argument, because all users of a machine can see arguments.
 ///
-/// On the machine of a node, or in its pod, nothing has to be said: its configuration has the address, the certificates
-/// and the passwords.
+/// On a node's machine or in its pod, no option is needed. The node's configuration provides the address, the
+/// certificates and the passwords.
 public final class LoginOptions {
 
-    /// Where a node has its configuration by `src/docs/installation.md` and on Kubernetes.
+    /// The standard location of a node's configuration, as in `src/docs/installation.md` and on Kubernetes.
     private static final Path INSTALLED = Path.of("/etc/murmur/murmur.conf");
 
     private static final String VARIABLE = "MURMUR_PASSWORD";
@@ -34,26 +34,26 @@ public final class LoginOptions {
             names = "--user",
             paramLabel = "NAME",
             defaultValue = "default",
-            description = "The user to ask as, if nodes want a password. It is taken from the variable " + VARIABLE
-                    + " of the environment, from --password-file, or from the configuration of the node. Default:"
-                    + " default.")
+            description = "The user to log in as, if the nodes require a password. The password is read from"
+            + " --password-file, the environment variable " + VARIABLE + " or the node's configuration."
+            + " Default: default.")
     private String user = "default";
 
-    @Option(names = "--password-file", paramLabel = "FILE", description = "A file that holds the password alone.")
+    @Option(names = "--password-file", paramLabel = "FILE", description = "A file that contains only the password.")
     private @Nullable Path passwordFile;
 
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "The configuration of a node of this machine. It says where the node is, which certificates"
-                + " there are, and the passwords of its users. Default: /etc/murmur/murmur.conf if it can be read and"
-                + " neither --address nor --authorities is given.")
+            description = "The configuration file of a node on this machine. It provides the node's address, the"
+            + " certificates and the passwords. Default: /etc/murmur/murmur.conf, if it is readable and"
+            + " neither --address nor --authorities is given.")
     private @Nullable Path config;
 
     @Option(
             names = "--authorities",
             paramLabel = "FILE",
-            description = "Speak TLS with nodes. FILE has the certificates of those who sign theirs (PEM).")
+            description = "Connect with TLS. FILE contains the trusted certificate authorities (PEM).")
     private @Nullable Path authorities;
 
     private final Map<String, String> environment;
@@ -64,15 +64,15 @@ public final class LoginOptions {
         this(environment, INSTALLED);
     }
 
-    /// @param installed the configuration that is used if the command names neither one nor a node
+    /// @param installed the configuration file to use if the command names neither a configuration nor a node
     LoginOptions(Map<String, String> environment, Path installed) {
         this.environment = Map.copyOf(environment);
         this.installed = installed;
     }
 
-    /// Which nodes to ask, and how.
+    /// The nodes to query, and the HTTP settings for connecting to them.
     ///
-    /// @param groups addresses, the most likely group first
+    /// @param groups groups of addresses to try, the most likely group first
     public record Target(NodeHttp http, List<List<Address>> groups) {
 
         public Target {
@@ -80,9 +80,9 @@ public final class LoginOptions {
         }
     }
 
-    /// The nodes at the given addresses, or those that are usual if there are none.
+    /// Returns a target with the given addresses, or with the default addresses if `given` is empty.
     ///
-    /// @throws CommandFailed when configuration, password or certificates cannot be read
+    /// @throws CommandFailed if the configuration, the password or the certificates cannot be read
     public Target target(List<Address> given) throws CommandFailed {
         NodeSettings node = node(given.isEmpty());
         return new Target(http(node), given.isEmpty() ? usual(node) : List.of(given));
@@ -111,7 +111,7 @@ public final class LoginOptions {
         return password != null || node == null ? password : node.access().passwordOf(user);
     }
 
-    /// Editors may add a byte order mark and a line end, which do not belong to the password.
+    /// Reads a password file. Removes the byte order mark and the line ending that an editor may have added.
     private static String read(Path file) throws CommandFailed {
         try {
             String text = Files.readString(file);
@@ -122,9 +122,9 @@ public final class LoginOptions {
         }
     }
 
-    /// The certificates for connections to nodes; null if those are not encrypted.
+    /// Returns the certificates for connections to nodes, or null if the connections are not encrypted.
     ///
-    /// @throws CommandFailed when a file cannot be used
+    /// @throws CommandFailed if a certificate file cannot be used
     private @Nullable Certificates certificates(@Nullable NodeSettings node) throws CommandFailed {
         try {
             if (authorities != null) {
@@ -143,9 +143,9 @@ public final class LoginOptions {
                         new Address(node.place().address().host(), node.http().port())));
     }
 
-    /// The settings of the node of this machine; null if they are not known.
+    /// Loads the settings of the node on this machine. Returns null if there is no configuration file to use.
     ///
-    /// @param isLocal whether the command asks the node of this machine
+    /// @param isLocal whether the command queries the node on this machine
     private @Nullable NodeSettings node(boolean isLocal) throws CommandFailed {
         Path file = config;
         if (file == null && isLocal && authorities == null && Files.isReadable(installed)) {

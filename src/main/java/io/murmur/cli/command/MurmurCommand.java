@@ -18,13 +18,13 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "COMMAND",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:done; a node was stopped cleanly",
-            "1:failed, a sentence says why",
+            "0:success, or a node was stopped cleanly",
+            "1:failure; the message says why",
             "2:wrong arguments or a bad configuration",
-            "3:a data directory was refused, a human has to look",
-            "70:the node ended itself at once to keep a promise, its log says why"
+            "3:a data directory was refused; an operator must check it",
+            "70:the node halted to protect its guarantees; its log says why"
         },
-        footer = {"", "'murmur help COMMAND' says more. On a laptop, begin with 'murmur dev'."},
+        footer = {"", "Run 'murmur help COMMAND' for details. On a laptop, begin with 'murmur dev'."},
         subcommands = CommandLine.HelpCommand.class)
 public final class MurmurCommand implements Callable<Integer> {
 
@@ -38,7 +38,7 @@ public final class MurmurCommand implements Callable<Integer> {
         throw new ParameterException(spec.commandLine(), "Which command?");
     }
 
-    /// The version of the jar that contains this class, and the commit that it was built from.
+    /// Provides the version of the jar that contains this class, and the commit that the jar was built from.
     static final class Version implements CommandLine.IVersionProvider {
         @Override
         public String[] getVersion() {

@@ -9,7 +9,7 @@ import java.util.Map;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The options of commands that ask a single node.
+/// The options shared by commands that send their requests to a single node.
 public final class NodeAddressOptions {
 
     @Option(
@@ -17,7 +17,7 @@ public final class NodeAddressOptions {
             paramLabel = "HOST:PORT",
             split = ",",
             converter = AddressConverter.class,
-            description = "HTTP servers; the first that answers is asked." + Address.DEFAULTS)
+            description = "The HTTP addresses of nodes. The first node that responds is used." + Address.DEFAULTS)
     private List<Address> addresses = List.of();
 
     @Option(
@@ -25,7 +25,7 @@ public final class NodeAddressOptions {
             paramLabel = "TIME",
             defaultValue = "90s",
             converter = TimeoutConverter.class,
-            description = "How long to wait for each answer. Default: 90s.")
+            description = "How long to wait for each response. Default: 90s.")
     private Duration timeout = Duration.ofSeconds(90);
 
     @Mixin
@@ -36,19 +36,19 @@ public final class NodeAddressOptions {
         this.login = new LoginOptions(environment);
     }
 
-    /// Connects to the first node that answers.
+    /// Connects to the first node that responds.
     ///
-    /// @throws CommandFailed when none does, with the result of each attempt
+    /// @throws CommandFailed if no node responds. The message has the result of each attempt
     public NodeClient open() throws CommandFailed, InterruptedException {
         LoginOptions.Target target = login.target(addresses);
         return NodeClient.find(
                 target.http(), target.groups().stream().flatMap(List::stream).toList(), timeout);
     }
 
-    /// Connects to another node, as the same user.
+    /// Connects to the node at `address`, with the same credentials.
     ///
-    /// @param patience for each answer
-    /// @throws CommandFailed when it does not answer
+    /// @param patience how long to wait for each response
+    /// @throws CommandFailed if the node does not respond
     public NodeClient open(Address address, Duration patience) throws CommandFailed, InterruptedException {
         return NodeClient.find(login.target(addresses).http(), List.of(address), patience);
     }

@@ -3,9 +3,11 @@ package io.murmur.cli.command;
 import io.murmur.cli.process.ProcessControl;
 import java.util.Map;
 
-/// The environment of a command that starts nodes.
+/// The context that a command needs to start nodes as child processes.
 ///
-/// @param mainClass the main class of this program, with which the nodes are started, too
+/// @param mainClass the main class of this program, which also runs the nodes
+/// @param environment the environment variables
+/// @param isTerminal whether the output is a terminal
 public record Surroundings(
         String mainClass, Map<String, String> environment, ProcessControl process, boolean isTerminal) {
 

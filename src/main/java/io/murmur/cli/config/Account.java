@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// An account of this machine, and what it may do with files.
+/// A user account on this machine, whose file permissions can be tested.
 @FunctionalInterface
 interface Account {
 
-    /// A right to a file or folder.
+    /// A permission on a file or directory.
     ///
-    /// @param letter `r` to read, `w` to write, `x` to enter
+    /// @param letter `r` to read, `w` to write, or `x` to enter a directory
     record Right(char letter, Path path) {}
 
-    /// The rights that the account lacks.
+    /// Returns the permissions among `rights` that the account does not have.
     List<Right> lacking(List<Right> rights) throws IOException;
 
-    /// Whether the system knows an account.
+    /// Returns whether the operating system has an account with this name.
     static boolean exists(String user) throws IOException {
         try {
             return new ProcessBuilder("id", "-u", user)
@@ -35,11 +35,14 @@ interface Account {
         }
     }
 
-    /// An account for which the system itself answers, with its groups and access control lists. Only root can ask for
-    /// others. Where there is no `setpriv`, which only Linux has, nothing is found.
+    /// Returns an account whose permissions are tested by the operating system, so that groups and access control
+    /// lists are respected.
+    ///
+    /// Only root can test another user's permissions. The test needs `setpriv`, which exists only on Linux. Without
+    /// that program, no permission is reported as missing.
     static Account ofSystem(String user) {
         return rights -> {
-            // Names of files are read from a pipe, so none of them is taken for a part of the script.
+            // The script reads the file names from a pipe, so the shell never interprets a name as code.
             Process process = new ProcessBuilder(
                             "/bin/sh",
                             "-c",

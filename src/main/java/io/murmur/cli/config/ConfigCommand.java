@@ -21,10 +21,11 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// `murmur config`: the configuration of a node, read as `murmur node` reads it.
+/// Implements `murmur config`, which checks or prints a node's configuration. It reads the configuration in the same
+/// way as `murmur node`.
 @Command(
         name = "config",
-        description = "Checks a configuration, or shows every value that is in force with it.",
+        description = "Checks a configuration file, or prints its effective values.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 public final class ConfigCommand implements Callable<Integer> {
@@ -52,9 +53,10 @@ public final class ConfigCommand implements Callable<Integer> {
 
     @Command(
             name = "check",
-            description = "Says everything that is wrong with a file, in the words of a refused start. Exit code 0 if"
-                + " a new node would start with it and be let in by others, else 2. Run by root, it also says what the"
-                + " user of the service could not read or write.",
+            description = "Reports all problems of a configuration file, with the messages that a node would give"
+            + " at startup. The exit code is 0 if a new node would start with the file and be accepted by"
+            + " other nodes, otherwise 2. When run as root, it also reports files that the service user"
+            + " cannot read or write.",
             mixinStandardHelpOptions = true)
     int check(@Parameters(paramLabel = "FILE", description = "The configuration.") Path file) throws Exception {
         NodeSettings settings = NodeSettings.load(file, environment);
@@ -83,12 +85,12 @@ public final class ConfigCommand implements Callable<Integer> {
         if (user.isKnown() && !problems.isEmpty()) {
             throw new BadSettings(problems);
         }
-        problems.forEach(problem -> warnings.add("should a service run the node: " + problem));
+        problems.forEach(problem -> warnings.add("if a service runs the node: " + problem));
     }
 
     @Command(
             name = "print",
-            description = "Prints every key with the value that is in force, and where it comes from.",
+            description = "Prints every key with its effective value and the source of that value.",
             mixinStandardHelpOptions = true)
     int print(@Parameters(paramLabel = "FILE", description = "The configuration.") Path file) throws BadSettings {
         PrintWriter out = spec.commandLine().getOut();

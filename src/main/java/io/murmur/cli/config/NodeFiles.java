@@ -18,11 +18,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// The files that a node reads at its start.
+/// The files that a node reads at startup.
 ///
-/// @param configuration the one that names the others, absolute
-/// @param all with included files, certificates and key
-/// @param secrets those of them that nobody else should read, each with what it has
+/// @param configuration the absolute path of the main configuration file
+/// @param all the main file, the files that it includes, the certificates and the private key
+/// @param secrets the files that other users should not be able to read, each with a description of the secret in it
 record NodeFiles(Path configuration, Collection<Path> all, SortedMap<Path, String> secrets) {
 
     /// Collects the files of a configuration.
@@ -53,7 +53,7 @@ record NodeFiles(Path configuration, Collection<Path> all, SortedMap<Path, Strin
         return new NodeFiles(configuration, all, secrets);
     }
 
-    /// Warnings about secrets that every user of this machine can read.
+    /// Returns a warning for each secret that every user of this machine can read.
     List<String> exposed() throws IOException {
         List<String> warnings = new ArrayList<>();
         for (Map.Entry<Path, String> secret : secrets.entrySet()) {

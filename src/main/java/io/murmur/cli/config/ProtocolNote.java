@@ -6,7 +6,8 @@ import io.murmur.node.settings.NodeSettings;
 import java.util.List;
 import java.util.Locale;
 
-/// What `config check` says about the protocol of the default namespace, which is hard to change once it has keys.
+/// Builds the note that `murmur config check` prints about the protocol of the default namespace. The note matters
+/// because the protocol is hard to change once the namespace has keys.
 final class ProtocolNote {
 
     private static final String KEY = "murmur.namespaces.default.protocol";
@@ -16,7 +17,7 @@ final class ProtocolNote {
 
     private ProtocolNote() {}
 
-    /// The lines to print.
+    /// Returns the lines of the note.
     static List<String> of(NodeSettings settings, List<EffectiveValue> values) {
         if (!settings.cluster().terms().nodes().contains(settings.place().name())) {
             return List.of("This node joins a cluster, and takes the protocols of its namespaces from there.");
@@ -28,7 +29,7 @@ final class ProtocolNote {
                 KEY + (isChosen ? " is " : " is not set, so it is ")
                         + protocol.name().toLowerCase(Locale.ROOT) + ": " + meaningOf(protocol),
                 "Once the cluster is formed, murmur plan namespace changes to or from raft or paxos only while the"
-                    + " namespace has no keys. The file has no say then; murmur status shows the protocols in force.");
+                + " namespace has no keys. This setting is then ignored; murmur status shows the protocols in use.");
     }
 
     private static String meaningOf(ReplicationProtocol protocol) {

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Finds files that the user of a service cannot read, and a data directory that it cannot write. Each sentence has the
-/// command that mends it.
+/// Finds the files that the service user cannot read, and checks that the user can write the data directory. Each
+/// message says how to fix the problem.
 final class ServiceRights {
 
     private final ServiceUser user;
@@ -22,10 +22,10 @@ final class ServiceRights {
         this.user = user;
     }
 
-    /// What keeps a node from starting.
+    /// Returns a message for each missing permission that would prevent the node from starting.
     ///
-    /// @param files what it reads
-    /// @param data its data directory, which may not exist yet
+    /// @param files the files that the node reads
+    /// @param data the node's data directory, which may not exist yet
     static List<String> problems(ServiceUser user, Collection<Path> files, Path data) throws IOException {
         ServiceRights rights = new ServiceRights(user);
         for (Path file : files) {
@@ -40,7 +40,7 @@ final class ServiceRights {
         if (lacking != null) {
             problems.add(
                     lacking.letter() == 'x'
-                            ? file + " is out of reach for the user " + user.name() + ", who may not enter "
+                            ? file + " is not accessible to the user " + user.name() + ", who may not enter "
                                     + lacking.path() + "; keep it elsewhere, such as in /etc/murmur"
                             : "the user " + user.name() + " cannot read " + file + "; run: chown " + user.name() + " "
                                     + file);
@@ -53,7 +53,7 @@ final class ServiceRights {
             problems.add("murmur.node.data is " + data + ", but the systemd unit lets the node write in "
                     + String.join(
                             ", ", unit.writable().stream().map(Path::toString).toList())
-                    + " only; name a folder there, or add ReadWritePaths=" + data + " to the unit");
+                    + " only; name a directory there, or add ReadWritePaths=" + data + " to the unit");
             return;
         }
         Path existing = nearestExisting(data);
@@ -67,11 +67,12 @@ final class ServiceRights {
         } else if ((unit == null || !unit.creates(data, existing))
                 && firstLacking(existing, List.of(new Right('w', existing))) != null) {
             problems.add("murmur.node.data is " + data + ", which the user " + user.name()
-                    + " cannot create; name another folder, or run: install -d -o " + user.name() + " -m 700 " + data);
+                    + " cannot create; name another directory, or run: install -d -o " + user.name() + " -m 700 " + data);
         }
     }
 
-    /// The first right that the user lacks on the way to `path` or there; null if it has all.
+    /// Returns the first permission that the user lacks, or null if the user has them all. Checks access to each
+    /// parent directory of `path`, and then the permissions in `there`.
     private @Nullable Right firstLacking(Path path, List<Right> there) throws IOException {
         List<Right> all = new ArrayList<>();
         for (Path folder = path.getParent(); folder != null; folder = folder.getParent()) {

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What the systemd unit of a node says about whose rights it has.
+/// The settings of a node's systemd unit that determine which files the node can access.
 ///
-/// @param user the account it runs as; null if it names none
-/// @param writable the only folders in which it may write; empty if it may write wherever its user may
+/// @param user the account that runs the node; null if the unit does not name one
+/// @param writable the only directories that the node may write to; empty if the unit does not restrict writes
 record ServiceUnit(@Nullable String user, List<Path> writable) {
 
     private static final String NAME = "murmur.service";
@@ -21,9 +21,10 @@ record ServiceUnit(@Nullable String user, List<Path> writable) {
         writable = List.copyOf(writable);
     }
 
-    /// The installed unit with its changes (`systemctl edit`), if it starts a node with a configuration; else null.
+    /// Reads the installed unit and its drop-in files (from `systemctl edit`). Returns null if there is no unit, or
+    /// if the unit does not mention `configuration`.
     ///
-    /// @param units the folder of the administrator's units
+    /// @param units the directory in which to look for the unit
     static @Nullable ServiceUnit installed(Path units, Path configuration) throws IOException {
         Path unit = units.resolve(NAME);
         if (!Files.isReadable(unit)) {
@@ -43,7 +44,8 @@ record ServiceUnit(@Nullable String user, List<Path> writable) {
         return text.indexOf(configuration.toString()) < 0 ? null : parse(text.toString());
     }
 
-    /// Reads the lines that matter. Of lines that are there several times the last one holds, or all of a list.
+    /// Parses the relevant lines of a unit. If a setting occurs several times, the last value wins, except that the
+    /// values of list settings are combined.
     static ServiceUnit parse(String text) {
         String user = null;
         boolean isStrict = false;
@@ -62,7 +64,7 @@ record ServiceUnit(@Nullable String user, List<Path> writable) {
                             .map(path -> Path.of(path.replaceFirst("^[-+]+", "")))
                             .forEach(folders::add);
                 default -> {
-                    // The others do not change what the node may do with files.
+                    // Other settings do not affect the node's file access.
                 }
             }
         }
@@ -73,12 +75,14 @@ record ServiceUnit(@Nullable String user, List<Path> writable) {
         return Stream.of(value.split("\\s+")).filter(word -> !word.isEmpty());
     }
 
-    /// Whether the unit lets the node write in `folder`, if its user may.
+    /// Returns whether the unit allows writes in `folder`. The user's file permissions are not checked.
     boolean mayWriteBelow(Path folder) {
         return writable.isEmpty() || writable.stream().anyMatch(folder::startsWith);
     }
 
-    /// Whether systemd creates for the user what is missing between a folder that exists and `data`.
+    /// Returns whether systemd will create a state directory for the user between `existing` and `data`.
+    ///
+    /// @param existing the nearest parent directory of `data` that exists
     boolean creates(Path data, Path existing) {
         return writable.stream()
                 .filter(state -> state.startsWith(STATES) && data.startsWith(state))

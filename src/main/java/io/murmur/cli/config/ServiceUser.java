@@ -6,36 +6,37 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Who runs a node that a configuration is checked for. The check is mostly run by root, who may read everything, while
-/// the service has a user of its own.
+/// The account that will run the node whose configuration is being checked. The check is usually run by root, which
+/// can read everything, while the service runs as a less privileged user.
 ///
-/// @param name of the account, as it stands in commands
+/// @param name the name of the account, as used in the suggested shell commands
 /// @param unit the systemd unit that starts the node; null if there is none
-/// @param isKnown whether this account surely runs the node
+/// @param isKnown whether it is certain that this account runs the node
 record ServiceUser(String name, Account account, @Nullable ServiceUnit unit, boolean isKnown) {
 
-    /// Where systemd looks for units, the first before the others.
+    /// The directories in which systemd looks for units, in order of precedence.
     private static final List<Path> UNITS =
             List.of(Path.of("/etc/systemd/system"), Path.of("/usr/lib/systemd/system"), Path.of("/lib/systemd/system"));
     private static final String ROOT = "root";
-    /// The account in `config/murmur.service`.
+    /// The account that `config/murmur.service` names.
     private static final String USUAL = "murmur";
-    /// Has the rights that every account has.
+    /// An account that has only the permissions that all accounts have.
     private static final String ANYBODY = "nobody";
 
-    /// Finds the user of a node.
+    /// Finds the account that runs a node.
     @FunctionalInterface
     interface Finder {
 
-        /// Who runs a node; null if it is the one who runs this process.
+        /// Returns the account that runs the node, or null if that is the account of this process.
         ///
-        /// @param configuration its file, absolute
-        /// @param data its data directory, which may not exist yet
+        /// @param configuration the absolute path of the node's configuration file
+        /// @param data the node's data directory, which may not exist yet
         @Nullable
         ServiceUser find(Path configuration, Path data) throws IOException;
     }
 
-    /// Looks at the installed unit, then at the owner of the data directory.
+    /// Finds the account from the installed systemd unit, or else from the owner of the data directory. Returns
+    /// null unless this process runs as root.
     static @Nullable ServiceUser ofSystem(Path configuration, Path data) throws IOException {
         if (!ROOT.equals(System.getProperty("user.name"))) {
             return null;
@@ -51,7 +52,7 @@ record ServiceUser(String name, Account account, @Nullable ServiceUnit unit, boo
         if (user != null) {
             return user.equals(ROOT) ? null : new ServiceUser(user, Account.ofSystem(user), unit, true);
         }
-        // An account that is still to be made will have the rights that everybody has.
+        // If the account does not exist yet, assume that it will have only the permissions that all accounts have.
         return new ServiceUser(USUAL, Account.ofSystem(Account.exists(USUAL) ? USUAL : ANYBODY), unit, false);
     }
 }

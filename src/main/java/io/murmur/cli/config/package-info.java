@@ -1,4 +1,4 @@
-/// `murmur config`: checks a configuration file, and shows what is in force with it.
+/// Implements `murmur config`, which checks a configuration file and prints its effective values.
 @NullMarked
 package io.murmur.cli.config;
 

@@ -21,17 +21,19 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// `murmur databases`: shows whether clients can select numbered databases, and which programs have tried in vain;
-/// `--on` switches them on. Exit code 0 when they are on at all nodes or nothing was to be changed, 1 when switching
-/// failed, 2 when the command is wrong.
+/// Implements `murmur databases`, which shows whether clients can select numbered databases, and which programs were
+/// refused when they tried. `--on` enables the databases.
+///
+/// The exit code is 0 if the databases are enabled on all nodes or no change was requested. It is 1 if enabling them
+/// failed, and 2 for invalid arguments.
 @Command(
         name = "databases",
         mixinStandardHelpOptions = true,
         description = {
-            "Shows whether clients can select the numbered databases 1 to 15 beside 0, and which programs have tried"
-                    + " in vain.",
-            "Clusters that were formed by an earlier version have database 0 only, until --on switches the others on."
-                    + " Run that on the machine of a node, while all nodes are up."
+            "Shows whether clients can select the databases 1 to 15 in addition to database 0, and which"
+            + " programs were refused when they tried.",
+            "A cluster that was formed by an earlier version has only database 0 until --on enables the others."
+            + " Run that on the machine of a node, while all nodes are up."
         })
 public final class DatabasesCommand implements Callable<Integer> {
 
@@ -42,7 +44,7 @@ public final class DatabasesCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Option(names = "--on", description = "Switch them on, for good.")
+    @Option(names = "--on", description = "Enable the databases 1 to 15. This cannot be undone.")
     private boolean on;
 
     @Mixin
@@ -74,9 +76,10 @@ public final class DatabasesCommand implements Callable<Integer> {
         }
     }
 
-    /// What all nodes say of themselves.
+    /// Returns the status of each member of the cluster.
     ///
-    /// @param needsAll whether a node that does not answer is an error, and not just left out
+    /// @param seen the status of the node that was queried first, which is reused for that node
+    /// @param needsAll whether an unreachable member is an error. If not, the member is left out
     private List<NodeStatus> askAll(NodeStatus seen, boolean needsAll) throws CommandFailed, InterruptedException {
         if (seen.cluster() == null) {
             throw new CommandFailed(ExitCode.FAILURE, "this node belongs to no cluster yet");
@@ -93,8 +96,8 @@ public final class DatabasesCommand implements Callable<Integer> {
             } else if (needsAll) {
                 throw new CommandFailed(
                         ExitCode.FAILURE,
-                        member.name() + " cannot be reached; its clients would go on in database 0 alone. Try again"
-                                + " when all nodes are up");
+                        member.name() + " cannot be reached; its clients would still have only database 0. Try again"
+                        + " when all nodes are up");
             }
         }
         return all;
@@ -104,14 +107,14 @@ public final class DatabasesCommand implements Callable<Integer> {
         long until = System.nanoTime() + ALL_KNOW.toNanos();
         while (System.nanoTime() < until && !Thread.currentThread().isInterrupted()) {
             try {
-                // The one that was asked is asked again: what it said first is older than the switch.
+                // Leave out the node that was queried first. Its status in `seen` is from before the change.
                 List<NodeStatus> others = askAll(seen, true);
                 others.removeIf(node -> node.node().id().equals(seen.node().id()));
                 if (isOnEverywhere(others)) {
                     return true;
                 }
             } catch (CommandFailed away) {
-                // It may be back before the time is up.
+                // A node is unreachable. Retry, because it may be back before the deadline.
             }
             LockSupport.parkNanos(PAUSE.toNanos());
         }

@@ -5,7 +5,8 @@ import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.Texts;
 import java.util.List;
 
-/// Says which databases there are, and what switching on the numbered ones changes.
+/// Builds the output of `murmur databases`: which databases are available, and what changes when the numbered ones
+/// are enabled.
 final class DatabasesText {
 
     static final String DONE = """
@@ -27,7 +28,7 @@ final class DatabasesText {
         """;
 
     private static final String REFUSED = """
-        These programs selected another one. That was refused, and most client libraries then go on in database 0:
+        These programs selected another one. That was refused, and most client libraries then continue in database 0:
 
         """;
 
@@ -43,7 +44,10 @@ final class DatabasesText {
 
     private DatabasesText() {}
 
-    /// @param isOrdered whether the command is about to switch them on
+    /// Describes the databases of the cluster and lists the programs that were refused.
+    ///
+    /// @param isOrdered whether the command is about to enable the databases. If not, the text also explains what
+    ///     enabling them would change
     static String of(List<NodeStatus> nodes, boolean isOrdered) {
         if (nodes.stream()
                 .allMatch(node -> node.databases() != null && node.databases().on())) {

@@ -1,4 +1,5 @@
-/// `murmur databases`: numbered databases of a cluster that existed before them.
+/// Implements `murmur databases`, which enables numbered databases in a cluster that was formed by a version without
+/// them.
 @NullMarked
 package io.murmur.cli.databases;
 

@@ -41,13 +41,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/// Runs a cluster on this machine, or restarts one of its nodes.
+/// Implements `murmur dev`, which runs a cluster on this machine or restarts one of its nodes.
 @Command(
         name = "dev",
         description = {
-            "Runs a cluster of three nodes on this machine, each in a process of its own. Ctrl-C stops them.",
-            "The next start finds their data again. A node that was killed is started again by 'bin/murmur dev --node"
-                    + " 2' in another terminal."
+            "Runs a cluster of three nodes on this machine, each in its own process. Ctrl-C stops them.",
+            "The data is kept for the next start. To restart a node that was killed, run"
+            + " 'bin/murmur dev --node 2' in another terminal."
         },
         mixinStandardHelpOptions = true)
 public final class DevCommand implements Callable<Integer> {
@@ -62,24 +62,24 @@ public final class DevCommand implements Callable<Integer> {
         @Option(
                 names = "--data",
                 paramLabel = "DIR",
-                description = "Folder for configurations, data and logs; ./murmur-data by default.")
+                description = "The directory for configurations, data and logs. Default: ./murmur-data.")
         private @Nullable Path data;
 
-        @Option(names = "--temporary", description = "A new folder that is deleted at the end.")
+        @Option(names = "--temporary", description = "Use a new directory, and delete it on exit.")
         private boolean temporary;
     }
 
     @ArgGroup(exclusive = true)
     private @Nullable Place place;
 
-    @Option(names = "--node", paramLabel = "N", description = "Only start node N again, of a cluster that is there.")
+    @Option(names = "--node", paramLabel = "N", description = "Restart only node N of an existing cluster.")
     private @Nullable Integer number;
 
     @Option(
             names = "--nodes",
             paramLabel = "COUNT",
-            description = "How many nodes, 1 to " + DevDirectory.NODES_MAX
-                    + "; by default as many as the folder has, else " + NODES + ".")
+            description = "The number of nodes, 1 to " + DevDirectory.NODES_MAX
+            + ". Default: the size of the existing cluster, or " + NODES + " for a new one.")
     private @Nullable Integer count;
 
     @Option(
@@ -87,16 +87,17 @@ public final class DevCommand implements Callable<Integer> {
             paramLabel = "PORT",
             description =
                     "Node N listens at PORT + 300 + N for Redis clients, PORT + N for Redis Cluster clients, PORT +"
-                        + " 100 + N for HTTP and PORT + 200 + N for the other nodes. The dashboard is at PORT + 100; "
-                            + BASE_PORT + " by default.")
+                        + " 100 + N for HTTP and PORT + 200 + N for the other nodes. The dashboard is at PORT + 100."
+                        + " Default: " + BASE_PORT + ".")
     private int basePort = BASE_PORT;
 
     @Option(
             names = "--config",
             paramLabel = "FILE",
             description =
-                    "Further settings, for all nodes. If they configure any namespace, the default one is active unless"
-                            + " they say otherwise, as on a real node; else it is raft in a new cluster.")
+                    "Additional settings for all nodes. If they configure any namespace, the default namespace"
+                    + " uses the protocol active unless they set another, as on a real node. Otherwise a new"
+                    + " cluster uses raft.")
     private @Nullable Path shared;
 
     @Option(
@@ -139,7 +140,7 @@ public final class DevCommand implements Callable<Integer> {
         try {
             return runAll(new DevDirectory(root));
         } finally {
-            // For the case that nothing was started.
+            // Delete the directory here too, in case the failure came before any node was started.
             Directories.delete(root);
         }
     }
@@ -168,7 +169,8 @@ public final class DevCommand implements Callable<Integer> {
             return supervise(folder, cluster, ready + connectTo(nodes, folder, dashboard));
         }
         if (isNew) {
-            // Only the complete settings tell whether there is an obstacle.
+            // Write the configurations again, with the playground. Only the complete settings could show that it is
+            // usable.
             folder.write(nodes, shared, surroundings.environment(), true);
         }
         int port = DevNode.Ports.above(basePort, 0).http();
@@ -179,7 +181,7 @@ public final class DevCommand implements Callable<Integer> {
         }
     }
 
-    /// Null if there is none.
+    /// Returns the reason why the playground cannot be used, or null if it can.
     private @Nullable String obstacleToPlayground(List<DevNode> nodes) throws BadSettings {
         NodeSettings settings = check(nodes.getFirst());
         if (isWithoutPlayground) {
@@ -202,7 +204,7 @@ public final class DevCommand implements Callable<Integer> {
             throw new CommandFailed(
                     ExitCode.USAGE,
                     "--nodes is " + wanted + ", but " + folder.root() + " has a cluster of " + before
-                            + " nodes. Leave out" + " --nodes, or choose another folder with --data.");
+                            + " nodes. Leave out" + " --nodes, or choose another directory with --data.");
         }
         return wanted;
     }
@@ -229,7 +231,7 @@ public final class DevCommand implements Callable<Integer> {
         return supervise(folder, clusterOf(List.of(node), false), ready);
     }
 
-    /// Reads the configuration like the node itself, so that problems are reported here and only once.
+    /// Loads the configuration as the node will, so that problems are reported once here and not by every node.
     private NodeSettings check(DevNode node) throws BadSettings {
         return NodeSettings.load(node.config(), nodeEnvironment());
     }
@@ -290,7 +292,7 @@ public final class DevCommand implements Callable<Integer> {
                         cluster.startAll();
                         return supervisor.run();
                     } finally {
-                        // Delete it here, because the process may exit as soon as this returns.
+                        // Delete the directory here, because the process may exit as soon as this task returns.
                         deleteIfTemporary(folder);
                     }
                 },

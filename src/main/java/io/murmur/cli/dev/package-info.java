@@ -1,4 +1,4 @@
-/// `murmur dev`: runs a development cluster on this machine. The logic is in `io.murmur.lab.dev`.
+/// Implements `murmur dev`, which runs a development cluster on this machine. The logic is in `io.murmur.lab.dev`.
 @NullMarked
 package io.murmur.cli.dev;
 

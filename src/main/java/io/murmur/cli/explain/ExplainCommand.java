@@ -21,15 +21,17 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// `murmur explain KEY`: shows the versions of a key. Exit code 0 when every replica showed its copy, 1 when not, 2
-/// when the command is wrong.
+/// Implements `murmur explain KEY`, which shows the versions of a key on each replica.
+///
+/// The exit code is 0 if every replica returned its copy, 1 if not, and 2 for invalid arguments.
 @Command(
         name = "explain",
         mixinStandardHelpOptions = true,
         description = {
-            "Shows the versions of a key: who wrote each of them and when, where it lives, and why a reader is shown"
-                    + " what it is shown. Of a raft or paxos key: what each replica holds.",
-            "Asks every replica of the key. Exit code 0 when all of them show their copies, else 1."
+            "Shows the versions of a key: which node wrote each version and when, which replicas have it, and"
+            + " why a read returns the value that it does. For a raft or paxos key, it shows what each"
+            + " replica holds.",
+            "Queries every replica of the key. The exit code is 0 if all return their copies, otherwise 1."
         })
 public final class ExplainCommand implements Callable<Integer> {
 
@@ -39,14 +41,14 @@ public final class ExplainCommand implements Callable<Integer> {
     @Parameters(paramLabel = "KEY", description = "The key.")
     private String key = "";
 
-    @Option(names = "--hex", description = "KEY is given in hexadecimal, for keys that are no text.")
+    @Option(names = "--hex", description = "Interpret KEY as hexadecimal, for binary keys.")
     private boolean hex;
 
     @Option(
             names = "--database",
             defaultValue = "0",
             paramLabel = "NUMBER",
-            description = "The database of the key, 0 to 15; 0 by default.")
+            description = "The database of the key, 0 to 15. Default: 0.")
     private int database;
 
     @Option(names = "--json", description = "Print one JSON document.")

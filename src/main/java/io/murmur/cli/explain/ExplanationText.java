@@ -5,10 +5,11 @@ import io.murmur.server.http.status.Explanation;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Formats an explanation as text for people.
+/// Formats the result of `murmur explain` as human-readable text. Keys of `raft` and `paxos` namespaces are delegated
+/// to [LedExplanationText].
 final class ExplanationText {
 
-    /// The prefix of the kind of versions that are plain values.
+    /// The prefix of [Explanation.Version#kind] for a version that is a plain value.
     private static final String VALUE = "value";
     private static final String ADDED = "added in all";
     private static final String FIELD = "field ";

@@ -4,7 +4,7 @@ import io.murmur.tool.TextTable;
 import io.murmur.server.http.status.Explanation;
 import java.util.List;
 
-/// Formats what is known of a key of a `raft` or `paxos` namespace.
+/// Formats the result of `murmur explain` for a key of a `raft` or `paxos` namespace.
 final class LedExplanationText {
 
     private static final Explanation.Row NOTHING = new Explanation.Row("", 0, null, null);
@@ -17,7 +17,7 @@ final class LedExplanationText {
         text.append("key \"" + explained.key() + "\"" + database + ", slot " + explained.slot() + ", partition "
                 + explained.partition() + ", replicas " + String.join(", ", explained.owners()) + "\n");
         boolean isPaxos = Explanation.BY_MAJORITY.equals(explained.namespace().conflict());
-        String leader = led.leader() == null ? "nobody leads" : led.leader() + " leads";
+        String leader = led.leader() == null ? "no leader" : led.leader() + " leads";
         text.append("namespace " + explained.namespace().name() + ": "
                 + (isPaxos ? "paxos, " + Explanation.BY_MAJORITY : leader) + "\n");
         text.append("asked " + explained.node() + ", " + explained.at() + "\n\n");
@@ -54,7 +54,7 @@ final class LedExplanationText {
 
     private static String outcome(Explanation explained) {
         boolean isServed = 2 * explained.silent().size() < explained.owners().size();
-        String unserved = "No reader is answered while so few replicas are";
+        String unserved = "Reads fail while so few replicas are reachable";
         if (Explanation.UNDECIDED.equals(explained.type())) {
             return isServed ? "The next read decides what is shown" : unserved;
         }

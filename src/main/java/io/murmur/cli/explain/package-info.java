@@ -1,4 +1,5 @@
-/// `murmur explain`: shows what each replica knows about a key. One node collects this.
+/// Implements `murmur explain`, which shows what each replica knows about a key. The command queries one node, which
+/// collects the data from the replicas.
 @NullMarked
 package io.murmur.cli.explain;
 

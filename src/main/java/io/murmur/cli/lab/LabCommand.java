@@ -25,7 +25,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// `murmur lab`. The exit code is 1 if a protocol has broken one of its guarantees, or if the run did not finish.
+/// Implements `murmur lab`, which runs the [Lab] and prints its result. The exit code is 1 if a protocol violated one
+/// of its guarantees, or if the run did not finish.
 @Command(
         name = "lab",
         mixinStandardHelpOptions = true,
@@ -39,8 +40,8 @@ public final class LabCommand implements Callable<Integer> {
 
     private static final long STOP_MILLIS = 15_000;
 
-    /// The optimising compilers of several new JVMs would keep a small machine busy for all of a quick run, and the
-    /// lab would measure them.
+    /// The JVM flag that turns off the optimising compiler in a quick run. The compilers of several new JVMs would
+    /// keep a small machine busy for the whole run and distort the measurements.
     private static final String QUICK_COMPILER = "-XX:CompilationMode=quick-only";
 
     @Mixin
@@ -49,7 +50,7 @@ public final class LabCommand implements Callable<Integer> {
     @Option(
             names = "--report",
             paramLabel = "FILE",
-            description = "The HTML report, which replaces an earlier one. Default: murmur-lab.html.")
+            description = "The file for the HTML report. An existing file is replaced. Default: murmur-lab.html.")
     private Path report = Path.of("murmur-lab.html");
 
     @Option(names = "--json", description = "Print the result as JSON instead of tables.")
@@ -58,7 +59,7 @@ public final class LabCommand implements Callable<Integer> {
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "The nodes use a temporary directory in DIR. Default: the system's.")
+            description = "Create the nodes' temporary directory in DIR. Default: the system's temporary directory.")
     private Path parent = Path.of(System.getProperty("java.io.tmpdir"));
 
     @Spec

@@ -26,7 +26,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/// The options that describe the network and the workload.
+/// The options of `murmur lab` that describe the network and the workload.
 final class LabOptions {
 
     private static final int CONNECTIONS_MAX = 256;
@@ -43,15 +43,15 @@ final class LabOptions {
             names = "--latency",
             paramLabel = "TIME",
             converter = Millis.class,
-            description = "Three locations with this round trip between them, such as 20ms.")
+            description = "Use three locations with this round-trip time between them, such as 20ms.")
     private @Nullable Double latency;
 
     @Option(
             names = "--round-trips",
             paramLabel = "FILE",
             description =
-                    "Your own 3 to 5 locations. Each line has two of them and their round trip in ms: Paris, Berlin,"
-                            + " 18")
+                    "A file with your own 3 to 5 locations. Each line has two locations and their round-trip"
+                    + " time in ms, such as: Paris, Berlin, 18")
     private @Nullable Path roundTrips;
 
     @Option(
@@ -65,7 +65,7 @@ final class LabOptions {
             names = "--loss",
             paramLabel = "PERCENT",
             converter = Percent.class,
-            description = "Lost packets, up to 10%%. TCP delivers them late. Default: 0%%.")
+            description = "The share of lost packets, up to 10%%. TCP delivers them late. Default: 0%%.")
     private double loss;
 
     @Option(
@@ -105,7 +105,7 @@ final class LabOptions {
             names = "--protocols",
             paramLabel = "NAME",
             split = ",",
-            description = "Some of active, passive, raft, paxos, two-phase, three-phase. Default: all.")
+            description = "The protocols to compare: active, passive, raft, paxos, two-phase, three-phase. Default: all.")
     private List<String> protocols = List.of();
 
     @Option(
@@ -151,7 +151,9 @@ final class LabOptions {
         }
     }
 
-    /// The run that these options describe.
+    /// Validates the options and returns the run that they describe.
+    ///
+    /// @param command the command-line arguments, which the report shows
     Lab lab(List<String> command) throws CommandFailed {
         require(loss <= LOSS_PERCENT_MAX, "--loss must be from 0% to 10%");
         require(
@@ -171,7 +173,7 @@ final class LabOptions {
                 command);
     }
 
-    /// Whether a file that exists is the one with the round trips.
+    /// Returns whether `file`, which must exist, is the file given with `--round-trips`.
     boolean isInput(Path file) throws IOException {
         return roundTrips != null && Files.isSameFile(file, roundTrips);
     }

@@ -1,4 +1,4 @@
-/// `murmur lab`: compares the protocols on a simulated network. The logic is in `io.murmur.lab`.
+/// Implements `murmur lab`, which compares the protocols on a simulated network. The logic is in `io.murmur.lab`.
 @NullMarked
 package io.murmur.cli.lab;
 

@@ -9,7 +9,8 @@ import ch.qos.logback.core.ConsoleAppender;
 import io.murmur.node.settings.LogSettings;
 import org.slf4j.LoggerFactory;
 
-/// Applies the log settings of the configuration. Until then `logback.xml` applies: text to standard error.
+/// Configures Logback from a node's log settings. Before that, `logback.xml` applies, which writes text to standard
+/// error.
 public final class LogSetup {
 
     private static final String OURS = "io.murmur";

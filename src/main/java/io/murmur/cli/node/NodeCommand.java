@@ -25,13 +25,14 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `murmur node`: runs one node until it is told to stop.
+/// Implements `murmur node`, which checks the configuration and runs one node until the process receives a signal to
+/// stop.
 @Command(
         name = "node",
         description = {
-            "Runs one node until it is told to stop (SIGTERM or Ctrl-C).",
-            "Every key of a configuration is documented in reference.conf; each can also be set by a variable of the"
-                    + " environment, such as MURMUR_PORTS_REDIS for murmur.ports.redis."
+            "Runs one node until it receives SIGTERM or Ctrl-C.",
+            "All configuration keys are documented in reference.conf. Each key can also be set by an"
+            + " environment variable, such as MURMUR_PORTS_REDIS for murmur.ports.redis."
         },
         mixinStandardHelpOptions = true)
 public final class NodeCommand implements Callable<Integer> {
@@ -42,14 +43,14 @@ public final class NodeCommand implements Callable<Integer> {
             names = "--config",
             required = true,
             paramLabel = "FILE",
-            description = "The configuration: HOCON that overrides reference.conf.")
+            description = "The configuration file, in HOCON. It overrides reference.conf.")
     private Path config = Path.of("");
 
     @Option(
             names = "--accept-loss",
-            description = "Go on with a data directory that has lost data. The node gets a new incarnation, and"
-                    + " answers for nothing until the others have filled it again. Writes that only this node had are"
-                    + " gone.")
+            description = "Start even though the data directory has lost data. The node gets a new incarnation,"
+            + " and its replicas do not count until other nodes have refilled them. Writes that only"
+            + " this node had are lost.")
     private boolean acceptLoss;
 
     @Option(names = "--stop-with-parent", hidden = true, description = "Stop when standard input ends.")
@@ -91,8 +92,11 @@ public final class NodeCommand implements Callable<Integer> {
                         settings.shutdown().limitMillis());
     }
 
-    /// A node that has data fails without usable certificates, but is no wrong configuration: so a service starts
-    /// it again, and it comes back when somebody, or a program, has renewed them.
+    /// Fails if the certificates are unusable.
+    ///
+    /// For a node that already has data, this is reported as an ordinary failure and not as a bad configuration.
+    /// The service manager then keeps restarting the node, so the node comes back as soon as the certificates have
+    /// been renewed.
     private static void requireCertificates(NodeSettings settings) throws BadSettings, CommandFailed {
         boolean isNew = !OpenNodeCheck.hasData(settings.place().folder());
         try {
@@ -105,8 +109,8 @@ public final class NodeCommand implements Callable<Integer> {
         }
     }
 
-    /// Checks all ports before the start. Otherwise each server would fail with a message of its own, and the Redis
-    /// server only after the node has joined its cluster.
+    /// Checks that all ports are free before the node starts. Otherwise each server would fail with a different
+    /// message, and the Redis server would fail only after the node has joined its cluster.
     private static void requireFreePorts(NodePlace place) throws CommandFailed {
         requireFree("murmur.ports.redis", place.bindHost(), place.redisPort());
         if (place.singlePort().isRequired()) {

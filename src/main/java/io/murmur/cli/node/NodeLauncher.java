@@ -7,9 +7,10 @@ import java.io.IOException;
 @FunctionalInterface
 public interface NodeLauncher {
 
-    /// Starts a node. Returns when the data directory is open; the node forms its cluster or recovers afterwards.
+    /// Starts a node, and returns when its data directory is open. The node forms its cluster or recovers in the
+    /// background.
     ///
-    /// @param acceptLoss continue with a data directory that has lost data
+    /// @param acceptLoss whether to start even if the data directory has lost data
     /// @throws RefusedStart if the data directory must not be used in its current state
     /// @throws IOException if a resource, such as a port, is not available
     RunningNode start(NodeSettings settings, boolean acceptLoss) throws RefusedStart, IOException;

@@ -1,13 +1,13 @@
 package io.murmur.cli.node;
 
-/// A node must not run with its data directory in the current state.
+/// Thrown when a node refuses to start because of the state of its data directory.
 public final class RefusedStart extends Exception {
 
     private static final long serialVersionUID = 1;
 
     /// Creates the exception.
     ///
-    /// @param sentence what happened and what to do
+    /// @param sentence a message that says what happened and what the operator should do
     public RefusedStart(String sentence) {
         super(sentence);
     }

@@ -1,6 +1,6 @@
 package io.murmur.cli.node;
 
-/// A started node. Thread-safe.
+/// A handle for waiting for a started node and for stopping it. Thread-safe.
 public interface RunningNode {
 
     /// Waits until the node has stopped, for whatever reason.

@@ -10,7 +10,7 @@ import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Starts the only node of this process.
+/// The production [NodeLauncher]. It also configures the JVM for the node, so a process may run only one node.
 public final class ThisProcess implements NodeLauncher {
 
     private static final Logger LOG = LoggerFactory.getLogger(ThisProcess.class);
@@ -28,14 +28,16 @@ public final class ThisProcess implements NodeLauncher {
         } catch (StartRefused refused) {
             Throwable cause = refused.getCause();
             if (cause != null && FileTrouble.isLackOfRoom(cause)) {
-                // This is no refusal of the data directory: a service tries again, until somebody has made room.
+                // A full disk is not a reason to refuse the data directory. Report an ordinary failure, so that the
+                // service manager retries until disk space has been freed.
                 throw new IOException(refused.getMessage(), refused);
             }
             throw new RefusedStart(String.valueOf(refused.getMessage()));
         }
     }
 
-    /// A node that is restarted after it has replaced a lost one.
+    /// A running node. If the node stops because it has replaced a lost node, this class starts it again in the
+    /// same process.
     private static final class Running implements RunningNode {
 
         private final NodeSettings settings;
@@ -70,7 +72,7 @@ public final class ThisProcess implements NodeLauncher {
                 node = begin(settings, false);
                 return true;
             } catch (RefusedStart | IOException refused) {
-                LOG.error("Not started again: {}", refused.getMessage());
+                LOG.error("The node could not be restarted: {}", refused.getMessage());
                 return false;
             }
         }

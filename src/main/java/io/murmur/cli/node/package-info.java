@@ -1,6 +1,6 @@
-/// `murmur node`: runs one node in this process.
+/// Implements `murmur node`, which runs one node in this process.
 ///
-/// Entry: [io.murmur.cli.node.NodeCommand]. It starts the node through [io.murmur.cli.node.NodeLauncher].
+/// The entry point is [io.murmur.cli.node.NodeCommand]. It starts the node through [io.murmur.cli.node.NodeLauncher].
 @NullMarked
 package io.murmur.cli.node;
 

@@ -25,17 +25,19 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// `murmur outages`: shows network partitions between nodes. Exit code 0 when every node answered and agrees with
-/// all others again, 1 when not, 2 when the command is wrong.
+/// Implements `murmur outages`, which shows the network partitions that the nodes have observed.
+///
+/// The exit code is 0 if every node replied and has converged with all others again. Otherwise it is 1, or 2 for
+/// invalid arguments.
 @Command(
         name = "outages",
         aliases = "cuts",
         mixinStandardHelpOptions = true,
         description = {
-            "Shows when nodes were out of touch with each other, as each side saw it: what was written meanwhile, what"
-                    + " was fetched afterwards, how long it took until both agreed, and what became of keys that both"
-                    + " sides had written.",
-            "Asks every node. Exit code 0 when all of them answer and have come together again, else 1."
+            "Shows when nodes could not reach each other, as each side saw it. For each outage, it shows"
+            + " what was written during it, what was fetched afterwards, how long the replicas took to"
+            + " converge, and what happened to keys that both sides wrote.",
+            "Queries every node. The exit code is 0 if all respond and have converged again, otherwise 1."
         })
 public final class OutagesCommand implements Callable<Integer> {
 
@@ -49,7 +51,7 @@ public final class OutagesCommand implements Callable<Integer> {
 
     @Option(
             names = "--starts",
-            description = "Also show what followed the starts of nodes, even if nothing was missing.")
+            description = "Also show the catch-up after each node start, even if no data was missing.")
     private boolean starts;
 
     @Mixin
@@ -60,9 +62,9 @@ public final class OutagesCommand implements Callable<Integer> {
         this.servers = new NodeAddressOptions(environment);
     }
 
-    /// The JSON output.
+    /// The output of `murmur outages --json`.
     ///
-    /// @param silent nodes that did not answer, with the reason
+    /// @param silent the nodes that did not reply, each with the reason
     private record Document(List<OutageDocument> nodes, List<String> silent) {}
 
     @Override
@@ -108,17 +110,17 @@ public final class OutagesCommand implements Callable<Integer> {
             throws InterruptedException {
         Address address = Address.ofMember(member);
         if (address == null) {
-            silent.add(member.name() + " was never heard of");
+            silent.add(member.name() + " has no known HTTP address");
             return;
         }
         try (NodeClient server = servers.open(address, PATIENCE)) {
             histories.add(server.get("/cuts", StatusJson::readCuts));
         } catch (CommandFailed failed) {
-            silent.add(member.name() + " did not say what it saw: " + failed.getMessage());
+            silent.add(member.name() + " did not report its outages: " + failed.getMessage());
         }
     }
 
-    /// Whether the node has agreed with every other node since their last outage.
+    /// Returns whether the node has converged with every other node since their last outage.
     private static boolean hasComeTogether(OutageDocument history) {
         Set<String> seen = new HashSet<>();
         return history.cuts().stream().filter(cut -> seen.add(cut.peer())).allMatch(cut -> cut.agreedSeconds() != null);
@@ -138,11 +140,11 @@ public final class OutagesCommand implements Callable<Integer> {
         text.append(
                 episodes.isEmpty() && all
                         ? "No node remembers a network partition.\n"
-                        : all ? "All nodes have come together again.\n" : "Not all nodes have come together again.\n");
+                        : all ? "All nodes have converged again.\n" : "Not all nodes have converged again.\n");
         return text.toString();
     }
 
-    /// Removes entries for starts of nodes after which nothing was missing, unless `--starts` is given.
+    /// Removes the entries for node starts after which no data was missing, unless `--starts` is given.
     private OutageDocument shown(OutageDocument history) {
         return new OutageDocument(
                 history.format(),

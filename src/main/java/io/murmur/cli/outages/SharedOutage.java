@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// An outage as seen by several nodes: their observations that overlap in time. Immutable.
+/// One outage as seen by several nodes. It consists of their observations that overlap in time. Immutable.
 ///
-/// @param sights ordered by node
+/// @param sights the observations, ordered by node
 record SharedOutage(List<Sight> sights) {
 
-    /// Tolerance for differences between clocks, and for nodes that detect an outage later than others.
+    /// The tolerance for clock differences, and for nodes that detect an outage later than others.
     private static final Duration SLACK = Duration.ofSeconds(3);
 
     /// One node's observation of an outage.
@@ -24,7 +24,7 @@ record SharedOutage(List<Sight> sights) {
             return Instant.parse(cut.from());
         }
 
-        /// The end of the outage; the end of time while it lasts.
+        /// Returns the end of the outage, or [Instant#MAX] if it has not ended.
         Instant until() {
             String until = cut.until();
             return until == null ? Instant.MAX : Instant.parse(until);
@@ -73,14 +73,14 @@ record SharedOutage(List<Sight> sights) {
         return sights.stream().map(Sight::from).min(Comparator.naturalOrder()).orElseThrow();
     }
 
-    /// The outcome for each listed key that was written on both sides.
+    /// Returns the outcome for each listed key that was written on both sides.
     Map<String, String> conflicts() {
         Map<String, String> fates = new TreeMap<>();
         sights.forEach(sight -> sight.cut().keys().forEach(key -> fates.put(key.key(), key.fate())));
         return fates;
     }
 
-    /// Whether more keys were written on both sides than are listed.
+    /// Returns whether more keys were written on both sides than are listed.
     boolean hasMoreConflicts() {
         return sights.stream()
                 .anyMatch(sight -> sight.cut().conflicts() > sight.cut().keys().size());

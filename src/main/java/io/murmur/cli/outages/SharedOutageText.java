@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Formats outages as text for people.
+/// Formats outages as human-readable text.
 final class SharedOutageText {
 
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
@@ -39,7 +39,7 @@ final class SharedOutageText {
         TextTable table = new TextTable();
         table.row(List.of(
                 "  node",
-                "out of touch with",
+                "lost contact with",
                 "from",
                 "until",
                 "lasted",

@@ -24,37 +24,40 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// `murmur plan`: shows, drafts and commits changes of a running cluster. Exit code 0 when the action is done, 1 when
-/// it is refused or a plan that was watched has not ended well, 2 when the command is wrong.
+/// Implements `murmur plan`, which shows, drafts and commits changes to the members and namespaces of a running
+/// cluster.
+///
+/// The exit code is 0 if the action succeeded. It is 1 if the action was refused or a watched plan did not succeed,
+/// and 2 for invalid arguments.
 
 @Command(
         name = "plan",
         mixinStandardHelpOptions = true,
         description = {
-            "Changes a running cluster. Without an action it shows the members, the draft and how far the running plan"
-                    + " is. Run it on the machine of any node."
+            "Changes a running cluster. Without an action, it shows the members, the draft and the progress"
+            + " of the running plan. Run it on the machine of any node."
         },
         footer = {
             "",
-            "These add a change to the draft, and show what it would move:",
-            "  join [NAME...]               nodes that wait get their share; all by default",
-            "  join NAME=HOST:PORT          the same, before it is started: for TLS",
-            "  leave NAME...                they hand over their data, and leave",
-            "  leave NAME... --lost         they are gone for good, with their data",
-            "  replace NAME [NEW]           an empty node gets the places of a lost one",
-            "  weight NAME NUMBER           how much it holds beside others; usually 100",
-            "  zone NAME ZONE               replicas of a key go to different zones",
-            "  address NAME HOST:PORT       where the others reach it",
-            "  replicas NUMBER              how many copies each key has",
-            "  namespace NAME KEY=VALUE...  adds a namespace, or changes its settings",
-            "  balance                      each node gets its share again",
+            "These actions add a change to the draft, and show how much data it would move:",
+            "  join [NAME...]               give waiting nodes their share; all by default",
+            "  join NAME=HOST:PORT          the same for a node not yet started (for TLS)",
+            "  leave NAME...                move the data off nodes, then remove them",
+            "  leave NAME... --lost         remove nodes that are permanently gone",
+            "  replace NAME [NEW]           give the replicas of a lost node to an empty one",
+            "  weight NAME NUMBER           set a node's relative share of data; usually 100",
+            "  zone NAME ZONE               set a node's zone; replicas spread over zones",
+            "  address NAME HOST:PORT       set the address at which others reach a node",
+            "  replicas NUMBER              set the number of copies of each key",
+            "  namespace NAME KEY=VALUE...  add a namespace, or change its settings",
+            "  balance                      give each node its share again",
             "",
-            "These act at once:",
-            "  commit                       carries out the draft, and watches it",
-            "  watch                        shows the progress until the plan has ended",
-            "  pause, resume                no further move begins, or again",
-            "  abort                        forgets the draft; else ends the running plan",
-            "  token                        prints murmur.cluster.join-token for a new node"
+            "These actions take effect immediately:",
+            "  commit                       execute the draft, and show its progress",
+            "  watch                        show the progress until the plan has ended",
+            "  pause, resume                stop starting new moves, or continue",
+            "  abort                        discard the draft; if none, end the running plan",
+            "  token                        print murmur.cluster.join-token for a new node"
         })
 public final class PlanCommand implements Callable<Integer> {
 
@@ -70,13 +73,13 @@ public final class PlanCommand implements Callable<Integer> {
     @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = "See below.")
     private String action = "";
 
-    @Parameters(index = "1..*", paramLabel = "ARGUMENT", description = "What the action takes.")
+    @Parameters(index = "1..*", paramLabel = "ARGUMENT", description = "The arguments of the action.")
     private List<String> words = List.of();
 
-    @Option(names = "--lost", description = "With leave: the nodes never return.")
+    @Option(names = "--lost", description = "With leave: the nodes are permanently gone.")
     private boolean lost;
 
-    @Option(names = "--no-watch", description = "With commit: return at once. The plan goes on in any case.")
+    @Option(names = "--no-watch", description = "With commit: return immediately. The plan continues in the background.")
     private boolean noWatch;
 
     @Option(names = "--json", description = "Print the plan as JSON.")
@@ -88,7 +91,7 @@ public final class PlanCommand implements Callable<Integer> {
     private final boolean isTerminal;
 
     /// @param environment the environment variables
-    /// @param isTerminal whether a line can be drawn anew
+    /// @param isTerminal whether the output is a terminal, on which the progress line can be redrawn
     public PlanCommand(Map<String, String> environment, boolean isTerminal) {
         this.servers = new NodeAddressOptions(environment);
         this.isTerminal = isTerminal;
@@ -143,7 +146,8 @@ public final class PlanCommand implements Callable<Integer> {
         return path.toString();
     }
 
-    /// Returns when the plan has ended, or the node that is asked has left the cluster.
+    /// Prints the progress until the plan has ended or the queried node has left the cluster. Returns the last
+    /// state of the plan.
     private PlanDocument watch(NodeClient server, PlanDocument first, PrintWriter out)
             throws CommandFailed, InterruptedException {
         PlanDocument plan = first;

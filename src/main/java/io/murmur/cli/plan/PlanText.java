@@ -5,7 +5,7 @@ import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.Texts;
 import java.util.List;
 
-/// A plan for people.
+/// Formats the members, the draft and the running plan of a cluster as human-readable text.
 
 final class PlanText {
 
@@ -29,7 +29,7 @@ final class PlanText {
             text.append(running == null ? "" : "\n").append(of(draft));
         } else if (running == null
                 && plan.nodes().stream().anyMatch(node -> node.state().equals("waiting"))) {
-            text.append("Nodes that wait hold no data; murmur plan join gives them their share.\n");
+            text.append("Waiting nodes hold no data; murmur plan join gives them their share.\n");
         }
         if (plan.warnings() != null) {
             plan.warnings()
@@ -70,14 +70,14 @@ final class PlanText {
                             : "at least " + time + " at the limit of " + rate + "; nothing has been measured yet")
                     + ".\n");
         }
-        text.append("Copies of each key in reach: " + draft.copiesNow() + " now, at least "
+        text.append("Reachable copies of each key: " + draft.copiesNow() + " now, at least "
                 + Math.min(draft.copiesNow(), draft.copiesAfter()) + " at each step, " + draft.copiesAfter()
                 + " in the end.\n");
         draft.notes().forEach(note -> text.append("Note: " + note + ".\n"));
-        return text + "murmur plan commit carries it out; murmur plan abort forgets it.\n";
+        return text + "murmur plan commit executes it; murmur plan abort discards it.\n";
     }
 
-    /// The progress of a plan in one line.
+    /// Formats the progress of a plan as one line.
     static String lineOf(PlanDocument.Progress progress) {
         int done = progress.moves() - progress.movesLeft();
         int filled = progress.moves() == 0 ? 0 : BAR * done / progress.moves();

@@ -1,4 +1,4 @@
-/// `murmur plan`: nodes that join and leave, and other changes of a running cluster.
+/// Implements `murmur plan`, which adds and removes nodes and makes other changes to a running cluster.
 @NullMarked
 package io.murmur.cli.plan;
 

@@ -7,13 +7,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Runs a task that must stop cleanly when the process is told to end (SIGTERM, Ctrl-C).
+/// Runs a task that must stop cleanly when the process receives SIGTERM or Ctrl-C.
 ///
-/// - Running -> Ended: the task returned by itself, and the process ends normally.
-/// - Running -> Stopping: the process was told to end, and the task is asked to stop.
-/// - Stopping -> Ended: the task returned, and the process exits with its result. Otherwise a JVM that ends by a
-///   signal would report 143 even after a clean stop.
-/// - Stopping -> Abandoned: the task took too long, and the process exits with a failure.
+/// State transitions:
+///
+/// - Running -> Ended: the task returns by itself, and the process exits normally.
+/// - Running -> Stopping: the process receives a signal, and this class asks the task to stop.
+/// - Stopping -> Ended: the task returns, and the process exits with the task's exit code. Without this, a JVM that
+///   is stopped by a signal would report 143 even after a clean stop.
+/// - Stopping -> Abandoned: the task takes too long, and the process exits with a failure.
 public final class GracefulExit {
 
     private final ProcessControl process;
@@ -23,10 +25,10 @@ public final class GracefulExit {
         this.process = process;
     }
 
-    /// Runs `body` to its end and returns its exit code.
+    /// Runs `body` to completion and returns its exit code.
     ///
-    /// @param stop asks the body to return soon; called at most once, from another thread
-    /// @param limitMillis how long the body may take to return after that
+    /// @param stop asks `body` to return soon; called at most once, from another thread
+    /// @param limitMillis how long `body` may take to return after `stop` was called
     public int run(Callable<Integer> body, Runnable stop, long limitMillis) throws Exception {
         process.onShutdown(() -> shutDown(stop, limitMillis));
         try {
@@ -51,7 +53,7 @@ public final class GracefulExit {
         try {
             return ended.get(limitMillis, TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException | InterruptedException late) {
-            process.say("murmur: did not stop within " + limitMillis + " ms; ending as it is");
+            process.say("murmur: did not stop within " + limitMillis + " ms; exiting anyway");
             return ExitCode.FAILURE;
         }
     }

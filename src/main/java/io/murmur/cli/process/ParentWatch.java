@@ -3,12 +3,13 @@ package io.murmur.cli.process;
 import io.murmur.tool.ExitCode;
 import java.io.IOException;
 
-/// Stops this process when its parent has ended, even if that was killed. The end of standard input shows it.
+/// Stops this process when its parent process exits, even if the parent is killed. It detects the exit by reaching
+/// the end of standard input, which is a pipe from the parent.
 public final class ParentWatch {
 
     private ParentWatch() {}
 
-    /// Starts to watch the parent.
+    /// Starts a daemon thread that watches the parent.
     public static void start(ProcessControl process) {
         Thread.ofPlatform().name("murmur-parent-watch").daemon(true).start(() -> watch(process));
     }

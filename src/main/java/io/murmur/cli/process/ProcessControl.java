@@ -3,10 +3,10 @@ package io.murmur.cli.process;
 import java.io.IOException;
 import java.io.InputStream;
 
-/// The operations of a command on its process. Thread-safe.
+/// The operations that a command performs on its own process. Tests replace them with a fake. Thread-safe.
 public interface ProcessControl {
 
-    /// The current process.
+    /// The implementation for the current JVM.
     ProcessControl OWN = new ProcessControl() {
         @Override
         public void onShutdown(Runnable action) {
@@ -37,18 +37,18 @@ public interface ProcessControl {
         }
     };
 
-    /// Runs `action` when the process is told to end.
+    /// Registers `action` as a shutdown hook.
     void onShutdown(Runnable action);
 
-    /// Ends the process normally, with its shutdown actions.
+    /// Exits the process normally, which runs the shutdown hooks.
     void exit(int code);
 
-    /// Ends the process at once, even during its shutdown.
+    /// Terminates the process immediately, even while shutdown hooks are running.
     void halt(int code);
 
     /// Writes a line to standard error.
     void say(String sentence);
 
-    /// The next byte of standard input, -1 at its end.
+    /// Returns the next byte of standard input, or -1 at the end of the input.
     int readByte() throws IOException;
 }

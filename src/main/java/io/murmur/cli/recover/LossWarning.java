@@ -18,8 +18,10 @@ final class LossWarning {
 
     private LossWarning() {}
 
-    /// @param left the remaining nodes
-    /// @param gone the names of all others
+    /// Returns a table of the nodes, followed by a description of the writes that will be lost.
+    ///
+    /// @param left the reports of the remaining nodes
+    /// @param gone the names of all other nodes
     static String text(List<RecoveryDocument> left, List<String> gone) {
         TextTable table = new TextTable();
         table.row(List.of("node", "newest write it holds", "data directory"));
@@ -29,10 +31,10 @@ final class LossWarning {
         LongSummaryStatistics newest =
                 left.stream().mapToLong(RecoveryDocument::newestWriteMillis).summaryStatistics();
         return table.text()
-                + "Lost for good: any writes and deletes after " + moment(newest.getMax())
+                + "Permanently lost: any writes and deletes after " + moment(newest.getMax())
                 + ", and earlier ones that none of these nodes holds"
                 + (gone.isEmpty() ? " (none before " + moment(newest.getMin()) + ")" : "")
-                + ".\nWhat a lost delete had removed is there again.\n";
+                + ".\nKeys whose delete was lost will reappear.\n";
     }
 
     private static String moment(long millis) {

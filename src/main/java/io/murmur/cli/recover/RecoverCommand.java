@@ -27,18 +27,20 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// `murmur recover`: declares data directories lost. Exit code 0 when the remaining nodes serve every namespace
-/// again, 1 when nothing was done or they do not serve yet, 2 when the command is wrong.
+/// Implements `murmur recover`, which declares data directories lost so that the remaining nodes can serve again.
+///
+/// The exit code is 0 if the remaining nodes serve every namespace again. It is 1 if nothing was done or the nodes do
+/// not serve yet, and 2 for invalid arguments.
 @Command(
         name = "recover",
         mixinStandardHelpOptions = true,
         description = {
-            "Goes on with the nodes that are left after more data directories were lost than the others can make up"
-                    + " for.",
-            "Name all nodes that run, also those with a backup in place. The data directories of all others count as"
-                    + " gone for good: their nodes come back with empty data folders, and a disk that turns up later"
-                    + " is refused.",
-            "Without --accept-loss it only says what would be lost. Run it on the machine of a node."
+            "Continues with the remaining nodes after more data directories were lost than the cluster can"
+            + " tolerate.",
+            "Name all running nodes, including those restored from a backup. The data directories of all other"
+            + " nodes are declared permanently lost. Those nodes must rejoin with empty data directories,"
+            + " and a disk that is found later is refused.",
+            "Without --accept-loss, the command only shows what would be lost. Run it on the machine of a node."
         })
 public final class RecoverCommand implements Callable<Integer> {
 
@@ -53,18 +55,18 @@ public final class RecoverCommand implements Callable<Integer> {
             required = true,
             split = ",",
             paramLabel = "NAME",
-            description = "The nodes there are, by name.")
+            description = "The names of the remaining nodes.")
     private List<String> nodes = List.of();
 
-    @Option(names = "--accept-loss", description = "Do it. What only lost data directories had is gone for good.")
+    @Option(names = "--accept-loss", description = "Perform the recovery. Data that only the lost directories had is permanently lost.")
     private boolean acceptLoss;
 
     @Option(
             names = "--keep-newer",
-            description = "Go on although running nodes have replaced the restored backups with newer data.")
+            description = "Continue even though running nodes have replaced the restored backups with newer data.")
     private boolean keepNewer;
 
-    @Option(names = "--wait", defaultValue = "300", paramLabel = "SECONDS", description = "Until the nodes serve.")
+    @Option(names = "--wait", defaultValue = "300", paramLabel = "SECONDS", description = "How long to wait for the nodes to serve again. Default: 300.")
     private int waitSeconds = 300;
 
     @Mixin
@@ -91,31 +93,32 @@ public final class RecoverCommand implements Callable<Integer> {
             if (superseded != null && !keepNewer) {
                 throw new CommandFailed(
                         ExitCode.FAILURE,
-                        "Not done: " + superseded + " To go on with the newer data instead, add --keep-newer.");
+                        "Not done: " + superseded + " To continue with the newer data instead, add --keep-newer.");
             }
             out.print(LossWarning.text(remains, gone(server.status())));
             out.print(SupersededBackups.note(remains));
             if (!acceptLoss) {
-                out.println("Nothing was done. To go on with these nodes, say --accept-loss, too.");
+                out.println("Nothing was done. To continue with these nodes, add --accept-loss.");
                 out.flush();
                 return ExitCode.FAILURE;
             }
             RecoveryDocument declared =
                     server.post(query + "&cluster=" + remains.getFirst().cluster(), StatusJson::readRemains);
-            out.println("Declared. The nodes give each other what they have left.");
+            out.println("Declared. The nodes are exchanging their remaining data.");
             out.flush();
             boolean isDone = awaitServing(left, declared.recoveries(), out);
             out.println(
                     isDone
-                            ? "They answer and acknowledge again."
-                            : "They do not serve yet. The recovery goes on by itself; murmur status shows how far it"
-                                    + " is. An empty node takes part only if its own murmur.cluster.nodes names it.");
+                            ? "The nodes serve reads and writes again."
+                            : "The nodes do not serve yet. The recovery continues in the background; murmur status shows its"
+                            + " progress. An empty node takes part only if its own murmur.cluster.nodes names it.");
             out.flush();
             return isDone ? ExitCode.OK : ExitCode.FAILURE;
         }
     }
 
-    /// Adds to a refusal what has become of backups: the operator may expect the command to bring them back.
+    /// Extends a refusal with what has happened to restored backups, because the operator may expect this command
+    /// to bring their data back.
     private CommandFailed explained(CommandFailed refused, NodeStatus status) throws InterruptedException {
         try {
             List<RecoveryDocument> remains = ask(addressesOf(status));
@@ -133,7 +136,7 @@ public final class RecoverCommand implements Callable<Integer> {
             Address address = Address.ofMember(member);
             if (nodes.contains(member.name()) && address == null) {
                 throw new CommandFailed(
-                        ExitCode.FAILURE, "where " + member.name() + " tells of itself is not known yet");
+                        ExitCode.FAILURE, "the HTTP address of " + member.name() + " is not known yet");
             } else if (nodes.contains(member.name()) && address != null) {
                 addresses.add(address);
             }
@@ -158,7 +161,8 @@ public final class RecoverCommand implements Callable<Integer> {
         return remains;
     }
 
-    /// Prints what it waits for whenever that changes.
+    /// Waits until the remaining nodes serve, and returns false if they do not in time. Prints what the nodes are
+    /// waiting for whenever that changes.
     private boolean awaitServing(List<Address> left, long recoveries, PrintWriter out) throws InterruptedException {
         long until = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
         Set<String> told = Set.of();
@@ -184,7 +188,7 @@ public final class RecoverCommand implements Callable<Integer> {
             RecoveryDocument node = server.get("/recover?progress=true", StatusJson::readRemains);
             List<String> waits = new ArrayList<>(Objects.requireNonNullElse(node.waitsFor(), List.of()));
             if (node.recoveries() < recoveries) {
-                return List.of(node.node() + " to hear of the recovery");
+                return List.of(node.node() + " to learn of the recovery");
             } else if (node.lacksData()) {
                 waits.add(node.node() + " to be filled");
             }

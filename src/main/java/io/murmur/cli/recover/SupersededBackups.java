@@ -7,7 +7,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Tells an operator when a recovery will not bring back the state of the restored backups.
+/// Warns the operator when a recovery will not bring back the state of restored backups, because newer data has
+/// replaced them.
 final class SupersededBackups {
 
     private static final String WAY_BACK = "To go back to the backups, stop all nodes, restore every node again or"
@@ -15,8 +16,8 @@ final class SupersededBackups {
 
     private SupersededBackups() {}
 
-    /// Why the command should not go on; null if there is no reason. If every named node was restored, the operator
-    /// wants the state of the backups.
+    /// Returns the reason why the command should stop, or null if it may continue. If every named node was
+    /// restored, the operator presumably wants the state of the backups, so a superseded backup is such a reason.
     static @Nullable String refusal(List<RecoveryDocument> named) {
         String superseded = namesOf(named, SupersededBackups::isSuperseded);
         return superseded.isEmpty() || !named.stream().allMatch(SupersededBackups::isRestored)
@@ -25,7 +26,8 @@ final class SupersededBackups {
                         + " with their newer data. " + WAY_BACK;
     }
 
-    /// A line for the case that only some nodes were restored, so that the newest data is wanted; else empty.
+    /// Returns a note if only some of the nodes were restored, and otherwise an empty string. In that case the
+    /// operator presumably wants the newest data.
     static String note(List<RecoveryDocument> named) {
         String whole = namesOf(named, node -> !isRestored(node));
         String restored = namesOf(named, SupersededBackups::isRestored);

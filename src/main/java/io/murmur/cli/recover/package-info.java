@@ -1,4 +1,4 @@
-/// `murmur recover`: an operator declares which nodes remain, and the cluster continues with their data.
+/// Implements `murmur recover`. The operator declares which nodes remain, and the cluster continues with their data.
 @NullMarked
 package io.murmur.cli.recover;
 

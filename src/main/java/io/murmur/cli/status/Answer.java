@@ -3,17 +3,17 @@ package io.murmur.cli.status;
 import io.murmur.tool.Address;
 import io.murmur.server.http.status.NodeStatus;
 
-/// The result of a request to one address.
+/// The result of requesting the status from one address.
 sealed interface Answer {
 
     Address address();
 
-    /// A node answered.
+    /// A node returned its status.
     record Told(Address address, NodeStatus status) implements Answer {}
 
-    /// There was no status.
+    /// The request did not return a status.
     ///
-    /// @param reason a few words, such as "connection refused"
-    /// @param isThere whether something answered
+    /// @param reason a short description of the failure, such as "connection refused"
+    /// @param isThere whether any server responded at the address
     record Silent(Address address, String reason, boolean isThere) implements Answer {}
 }

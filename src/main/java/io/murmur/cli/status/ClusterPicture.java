@@ -12,19 +12,19 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The answers of all nodes, combined into one row per node. Nodes that did not answer but are known to others have a
-/// row, too. Immutable.
+/// The status replies of all nodes, combined into one row per node. A node that did not reply also has a row if other
+/// nodes know it. Immutable.
 ///
-/// @param rows ordered by name
+/// @param rows the rows, ordered by node name
 record ClusterPicture(List<Row> rows) {
 
-    /// One node.
+    /// The status of one node, or the reason why it is missing.
     ///
-    /// @param name its name, or its address if the name is unknown
-    /// @param address where it was asked; empty if its address is unknown
-    /// @param status null if it did not answer
-    /// @param silence why it gave no status; empty if it did
-    /// @param isThere whether something answered at that address
+    /// @param name the node's name, or its address if the name is unknown
+    /// @param address the address that was queried; empty if the address is unknown
+    /// @param status the node's status; null if the node did not return one
+    /// @param silence the reason why the node returned no status; empty if it returned one
+    /// @param isThere whether any server responded at the address
     record Row(String name, String address, @Nullable NodeStatus status, String silence, boolean isThere) {
 
         boolean isReady() {
@@ -36,15 +36,15 @@ record ClusterPicture(List<Row> rows) {
         rows = List.copyOf(rows);
     }
 
-    /// Combines the answers.
+    /// Combines the results of all requests.
     ///
-    /// @param guessed default addresses, which the user has not given. Those without an answer are left out, unless
-    ///     another node names them or no node answers at all.
+    /// @param guessed the default addresses that were tried without the user naming them. Such an address gets no
+    ///     row if it did not respond, unless another node names it or no node responded at all
     static ClusterPicture of(List<Answer> answers, Collection<Address> guessed) {
         return new ClusterPicture(new Drawing(answers).rows(guessed));
     }
 
-    /// The status of each node that answered.
+    /// Returns the status of each node that replied.
     List<NodeStatus> answered() {
         List<NodeStatus> answered = new ArrayList<>();
         for (Row row : rows) {
@@ -55,17 +55,18 @@ record ClusterPicture(List<Row> rows) {
         return answered;
     }
 
-    /// Whether something answered, if only to refuse.
+    /// Returns whether any server responded, even with an error.
     boolean isSomebodyThere() {
         return rows.stream().anyMatch(Row::isThere);
     }
 
-    /// Whether all nodes answer and are ready, and no partition lacks a replica.
+    /// Returns whether all nodes replied and are ready, and no partition lacks a replica.
     boolean isHealthy() {
         return !rows.isEmpty() && rows.stream().allMatch(Row::isReady) && partitionsWithLostReplica() == 0;
     }
 
-    /// A lost node is no member, so it has no row.
+    /// Returns the number of partitions that have a replica on a lost node. The rows do not show this, because a
+    /// lost node is not a member.
     int partitionsWithLostReplica() {
         return answered().stream()
                 .map(NodeStatus::partitions)
@@ -75,7 +76,8 @@ record ClusterPicture(List<Row> rows) {
                 .orElse(0);
     }
 
-    /// How `viewer` sees the node `seen`; null if it does not know the node.
+    /// Returns the entry for the node `seen` in the member list of `viewer`, or null if `viewer` does not know that
+    /// node.
     static @Nullable Member sight(NodeStatus viewer, Row seen) {
         return viewer.members().stream()
                 .filter(member -> isOf(member, seen))
@@ -83,7 +85,8 @@ record ClusterPicture(List<Row> rows) {
                 .orElse(null);
     }
 
-    /// Compares ids if both are known, because a name can move to another node.
+    /// Returns whether `member` and `row` are the same node. Compares ids if both are known, because a name can
+    /// move to another node.
     private static boolean isOf(Member member, Row row) {
         NodeStatus status = row.status();
         String id = member.id();
@@ -92,7 +95,7 @@ record ClusterPicture(List<Row> rows) {
                 : status.node().id().equals(id);
     }
 
-    /// Sorts the answers into rows.
+    /// Builds the rows from the results of the requests.
     private static final class Drawing {
 
         private final Map<String, Answer.Told> toldById = new TreeMap<>();
@@ -125,7 +128,8 @@ record ClusterPicture(List<Row> rows) {
             return rows;
         }
 
-        /// Members that other nodes know and that did not answer. Removes their addresses from the other silent ones.
+        /// Returns a row for each member that other nodes know but that did not reply. Removes the addresses of
+        /// these members from `silentByAddress`, so that they do not get a second row.
         private Map<String, Row> silentMembers() {
             Map<String, Row> silent = new TreeMap<>();
             for (Answer.Told told : toldById.values()) {
@@ -153,7 +157,7 @@ record ClusterPicture(List<Row> rows) {
         private Row row(Member member) {
             Address address = Address.ofMember(member);
             if (address == null) {
-                return new Row(member.name(), "", null, "nobody knows where its HTTP server is", false);
+                return new Row(member.name(), "", null, "its HTTP address is not known", false);
             }
             Answer.Silent silent = silentByAddress.get(address.toString());
             return silent == null

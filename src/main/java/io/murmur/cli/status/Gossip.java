@@ -5,12 +5,13 @@ import io.murmur.server.http.status.Texts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What one node has received about another by gossip. The other node need not have answered itself. Immutable.
+/// The gossip that one node has received about another node. It is available even if the other node did not reply to
+/// this command. Immutable.
 ///
-/// @param viewer the node that has received it
+/// @param viewer the node that received the gossip
 record Gossip(NodeStatus viewer, NodeStatus.Heard heard) {
 
-    /// The latest gossip about a node among all nodes that answered; null if there is none.
+    /// Returns the newest gossip about the node of `row` among all nodes that replied, or null if there is none.
     static @Nullable Gossip newestOf(ClusterPicture picture, ClusterPicture.Row row) {
         Gossip newest = null;
         for (NodeStatus viewer : picture.answered()) {
@@ -36,7 +37,8 @@ record Gossip(NodeStatus viewer, NodeStatus.Heard heard) {
                 roundTrip == null ? "?" : Texts.seconds(roundTrip));
     }
 
-    /// The round-trip time that the viewer has measured.
+    /// Returns the round-trip time in seconds that the viewer has measured to the named node, or null if it is
+    /// unknown.
     private @Nullable Double roundTripTo(String name) {
         for (NodeStatus.Member member : viewer.members()) {
             NodeStatus.Heard own = member.self() ? member.heard() : null;

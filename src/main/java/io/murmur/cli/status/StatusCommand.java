@@ -18,19 +18,22 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// `murmur status`: shows the state of all nodes. Exit code 0 when every node answers and is ready and no partition
-/// lacks a replica, 1 when not, 2 when the command is wrong.
+/// Implements `murmur status`, which shows the state of all nodes.
+///
+/// The exit code is 0 if every node replies and is ready and no partition lacks a replica. Otherwise it is 1, or 2
+/// for invalid arguments.
 @Command(
         name = "status",
         mixinStandardHelpOptions = true,
         description = {
             "Shows how every node sees itself and the others.",
-            "Asks the given nodes, then the members they name. Exit code 0 when all of them answer and are ready, and"
-                    + " no partition lacks the replica of a lost node, else 1."
+            "Queries the given nodes, and then the other members that they know. The exit code is 0 if all"
+            + " nodes respond and are ready and no partition has a replica on a lost node, otherwise 1."
         })
 public final class StatusCommand implements Callable<Integer> {
 
-    /// A busy machine needs seconds for the TLS of a program that has just started.
+    /// The timeout of the first requests. On a busy machine, a JVM that has just started needs several seconds for
+    /// its first TLS handshake.
     private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -47,7 +50,7 @@ public final class StatusCommand implements Callable<Integer> {
             arity = "1..*",
             split = ",",
             converter = AddressConverter.class,
-            description = "HTTP servers to ask first; one node that answers is enough." + Address.DEFAULTS)
+            description = "The HTTP addresses to query first. One responding node is enough." + Address.DEFAULTS)
     private List<Address> addresses = List.of();
 
     @Option(
@@ -55,8 +58,8 @@ public final class StatusCommand implements Callable<Integer> {
             paramLabel = "TIME",
             converter = TimeoutConverter.class,
             description =
-                    "How long to wait for each node, such as 500ms or 2s. Default: 10s for those asked first, 2s for"
-                            + " the others.")
+                    "How long to wait for each node, such as 500ms or 2s. Default: 10s for the nodes queried"
+                    + " first, 2s for the others.")
     private @Nullable Duration timeout;
 
     @Mixin

@@ -3,11 +3,11 @@ package io.murmur.cli.status;
 import io.murmur.tool.Json;
 import java.util.List;
 
-/// The JSON output.
+/// The output of `murmur status --json`.
 ///
-/// @param healthy whether every node answers and is ready, and no partition lacks a replica
-/// @param warnings one sentence for each problem
-/// @param nodes each with its status, or the reason why it did not answer
+/// @param healthy whether every node replied and is ready, and no partition lacks a replica
+/// @param warnings a message for each problem
+/// @param nodes each node with its status, or with the reason why it did not reply
 record StatusDocument(boolean healthy, List<String> warnings, List<ClusterPicture.Row> nodes) {
 
     StatusDocument {

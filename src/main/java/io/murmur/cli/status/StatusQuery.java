@@ -22,8 +22,8 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/// Asks nodes for their status: first those at the given addresses, then the members that they name. Each round runs
-/// in parallel.
+/// Collects the status of all nodes over HTTP. It first queries the given addresses, and then the members that those
+/// nodes list. The requests of each round run in parallel.
 final class StatusQuery implements AutoCloseable {
 
     private static final int ADDRESSES_MAX = 1_024;
@@ -35,8 +35,8 @@ final class StatusQuery implements AutoCloseable {
     private final Duration timeout;
     private final HttpClient client;
 
-    /// @param firstTimeout for the answers of the nodes that are asked first
-    /// @param timeout for each answer of the members that they name
+    /// @param firstTimeout how long to wait for the nodes that are queried first
+    /// @param timeout how long to wait for each of the other members
     StatusQuery(NodeHttp http, Duration firstTimeout, Duration timeout) {
         this.http = http;
         this.firstTimeout = firstTimeout;
@@ -44,9 +44,10 @@ final class StatusQuery implements AutoCloseable {
         this.client = http.client(firstTimeout);
     }
 
-    /// Tries several groups of addresses and returns the result of the first group in which a node answers. If there
-    /// is none, the result holds the failures of the first group, and those of the others except refused
-    /// connections.
+    /// Tries the groups of addresses in order, and returns the result of the first group in which a node replies.
+    ///
+    /// If no node replies, the result lists all failures of the first group. It also lists the failures of the
+    /// other groups, except for refused connections.
     ClusterPicture find(List<List<Address>> groups) {
         List<Answer> silent = new ArrayList<>();
         for (List<Address> group : groups) {
@@ -65,7 +66,8 @@ final class StatusQuery implements AutoCloseable {
         return answer instanceof Answer.Silent(_, var reason, _) && reason.equals(REFUSED);
     }
 
-    /// The answers of all requested addresses, in the order of the requests.
+    /// Queries the addresses in `first` and all members discovered through them. Returns the results in the order
+    /// of the requests.
     List<Answer> ask(List<Address> first) {
         Set<Address> asked = new LinkedHashSet<>();
         List<Answer> answers = new ArrayList<>();
@@ -85,7 +87,8 @@ final class StatusQuery implements AutoCloseable {
         return answers;
     }
 
-    /// The HTTP servers of members that have not answered at another address.
+    /// Returns the HTTP addresses that are still to be queried. Leaves out members that have already replied at
+    /// another address.
     private static List<Address> unheard(List<Answer> answers, Set<Address> asked) {
         Set<String> heard = new TreeSet<>();
         List<NodeStatus.Member> named = new ArrayList<>();
@@ -126,7 +129,7 @@ final class StatusQuery implements AutoCloseable {
         try {
             return new Answer.Told(address, StatusJson.read(response.body()));
         } catch (IOException _) {
-            return new Answer.Silent(address, "it is no Murmur node", true);
+            return new Answer.Silent(address, "it is not a Murmur node", true);
         }
     }
 

@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Formats the status as text for people: problems first, then the nodes, then which node reaches which.
+/// Formats the status as human-readable text: first the problems, then a table of the nodes, then a table of which
+/// node can reach which.
 final class StatusText {
 
     private static final int ID_DIGITS = 8;
@@ -54,7 +55,7 @@ final class StatusText {
         return "";
     }
 
-    /// A line for each namespace in which somebody leads. Nobody does before the first command needs it.
+    /// Returns a line for each namespace that has a leader. No leader is elected until the first command needs one.
     private static String leaders(ClusterPicture picture) {
         Map<String, List<String>> leaders = new TreeMap<>();
         for (NodeStatus status : picture.answered()) {
@@ -83,7 +84,8 @@ final class StatusText {
             keys += status.keys().ownedFirst();
             most = Math.max(most, status.keys().owned());
         }
-        // The sum lacks the keys whose first replica did not answer, but there are as many as one node has.
+        // The sum misses keys whose first replica did not reply. The cluster has at least as many keys as any single
+        // node.
         keys = Math.max(keys, most);
         boolean complete = picture.answered().size() == picture.rows().size();
         table.row(
@@ -125,7 +127,8 @@ final class StatusText {
         return table.text();
     }
 
-    /// What nodes have reported about themselves by gossip. This includes nodes that did not answer this command.
+    /// Formats the figures that nodes have published by gossip. This includes nodes that did not reply to this
+    /// command.
     private static String gossip(ClusterPicture picture) {
         TextTable table = new TextTable();
         table.row(List.of("by gossip", "heard", "from", "ops/s", "in flight", "disk free", "round trip"));

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/// Describes the problems of a cluster in plain words, the worst first.
+/// Builds the warnings of `murmur status`, with the most serious problems first.
 final class Warnings {
 
     private final ClusterPicture picture;
@@ -44,8 +44,8 @@ final class Warnings {
         }
         if (picture.partitionsWithLostReplica() > 0) {
             found.add(picture.partitionsWithLostReplica()
-                    + " partitions lack the replica of a lost node; until it is made anew,"
-                    + " fewer nodes may fail. murmur plan says what that waits for");
+                    + " partitions lack the replica of a lost node; until it is rebuilt,"
+                    + " they tolerate fewer failures. murmur plan shows what the rebuild is waiting for");
         }
         disagreement("the cluster they belong to", NodeStatus.Cluster::id);
         disagreement("the epoch of the partition map", cluster -> String.valueOf(cluster.placementEpoch()));
@@ -59,7 +59,8 @@ final class Warnings {
         found.addAll(NodeWarnings.of(picture.answered()));
     }
 
-    /// Every node hears of all blocked transactions, so their reports are merged and not added up.
+    /// Warns about blocked transactions. Every node knows all of them, so the reports of the nodes are merged and
+    /// not added up.
     private void blockedTransactions() {
         Map<List<String>, NodeStatus.BlockedTransactions> merged = new LinkedHashMap<>();
         picture.answered().stream()
@@ -79,7 +80,8 @@ final class Warnings {
                 Math.max(one.oldestSeconds(), other.oldestSeconds()));
     }
 
-    /// Reports different values of a setting. Nodes with the same value are named together.
+    /// Warns if nodes report different values for a property of the cluster. Nodes with the same value are listed
+    /// together.
     private void disagreement(String what, Function<NodeStatus.Cluster, String> value) {
         Map<String, List<String>> saying = new TreeMap<>();
         for (NodeStatus status : picture.answered()) {
@@ -103,8 +105,8 @@ final class Warnings {
         }
     }
 
-    /// Partitions with too few reachable replicas. Skipped for a node that is not ready, which has a warning of its
-    /// own.
+    /// Warns about partitions for which the node reaches too few replicas. Skips a node that is not ready, because
+    /// that node has its own warning.
     private void partitions(NodeStatus status) {
         NodeStatus.Cluster cluster = status.cluster();
         NodeStatus.Partitions partitions = status.partitions();
@@ -126,8 +128,8 @@ final class Warnings {
         }
     }
 
-    /// Members that `viewer` cannot reach. Skipped for nodes that did not answer, which have a warning of their
-    /// own.
+    /// Warns if `viewer` cannot reach the node `seen`. Skips a node that did not reply, because that node has its
+    /// own warning.
     private void blindness(NodeStatus viewer, ClusterPicture.Row seen) {
         NodeStatus.Member sight = ClusterPicture.sight(viewer, seen);
         String name = viewer.node().name();

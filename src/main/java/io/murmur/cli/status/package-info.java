@@ -1,9 +1,9 @@
-/// `murmur status`: shows how every node of a cluster sees itself and the others.
+/// Implements `murmur status`, which shows how every node of a cluster sees itself and the others.
 ///
-/// Entry: [io.murmur.cli.status.StatusCommand]. [io.murmur.cli.status.StatusQuery] asks the HTTP servers of a few
-/// nodes, then those of the members they name. [io.murmur.cli.status.ClusterPicture] combines the answers, and
-/// [io.murmur.cli.status.Warnings] describes the problems. The result is printed as tables or JSON. If two nodes
-/// disagree about another one, both views are shown.
+/// The entry point is [io.murmur.cli.status.StatusCommand]. [io.murmur.cli.status.StatusQuery] queries the HTTP
+/// servers of a few nodes, and then those of the other members. [io.murmur.cli.status.ClusterPicture] combines the
+/// replies, and [io.murmur.cli.status.Warnings] describes the problems. The result is printed as tables or JSON. If
+/// two nodes disagree about a third node, both views are shown.
 @NullMarked
 package io.murmur.cli.status;
 

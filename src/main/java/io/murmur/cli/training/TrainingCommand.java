@@ -19,9 +19,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
-/// Runs a node for a moment as an AOT training run, on free ports and in a temporary folder. The start script records
-/// which classes the JVM loads and what it profiles, and uses this at later starts (JEP 483, 514 and 515).
-@Command(name = "rehearse", hidden = true, description = "Runs a node for a moment, for the JVM to learn from.")
+/// Runs a node briefly, on free ports and in a temporary directory, as an ahead-of-time (AOT) training run. The start
+/// script records the classes that the JVM loads and the profiles that it collects. Later starts use this recording
+/// to start faster (JEP 483, 514 and 515).
+@Command(name = "rehearse", hidden = true, description = "Runs a node briefly to train the JVM's AOT cache.")
 public final class TrainingCommand implements Callable<Integer> {
 
     private final NodeLauncher launcher;

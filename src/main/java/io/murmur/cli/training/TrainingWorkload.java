@@ -72,7 +72,7 @@ final class TrainingWorkload {
         return socket;
     }
 
-    /// Returns the first part of the response, which is enough here.
+    /// Sends a request and returns the first part of the response. The training run does not need the rest.
     private static String ask(Socket socket, String line) throws IOException {
         OutputStream out = socket.getOutputStream();
         out.write((line + "\r\n").getBytes(StandardCharsets.UTF_8));

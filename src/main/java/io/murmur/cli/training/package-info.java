@@ -1,4 +1,5 @@
-/// The AOT training run, which lets later starts of a node be faster. Entry: [TrainingCommand].
+/// The ahead-of-time (AOT) training run, which makes later starts of a node faster. The entry point is
+/// [TrainingCommand].
 @NullMarked
 package io.murmur.cli.training;
 

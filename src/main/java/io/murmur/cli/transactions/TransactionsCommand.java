@@ -21,15 +21,19 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// `murmur transactions`: lists the blocked transactions; `--resolve` ends those of one node. Exit code 0 when they
-/// were listed or all have ended, 1 when one is undecided or the node is unknown, 2 when the command is wrong.
+/// Implements `murmur transactions`, which lists blocked two-phase transactions. With `--resolve`, it commits or
+/// aborts the blocked transactions of one coordinator.
+///
+/// The exit code is 0 if the transactions were listed or all were resolved. It is 1 if a transaction is still
+/// undecided or the node is unknown, and 2 for invalid arguments.
 @Command(
         name = "transactions",
         mixinStandardHelpOptions = true,
         description = {
-            "Lists the two-phase transactions that are blocked because their coordinator does not end them.",
-            "--resolve ends those of one node by the votes of their Raft groups, which is safe even if that node is"
-                    + " alive. Run it on the machine of any running node. Exit code 0 when all have ended, else 1."
+            "Lists the two-phase transactions that are blocked because their coordinator does not finish them.",
+            "--resolve commits or aborts the transactions of one coordinator, based on the votes of their"
+            + " Raft groups. This is safe even if the coordinator is alive. Run the command on the machine"
+            + " of any running node. The exit code is 0 if all were resolved, otherwise 1."
         })
 public final class TransactionsCommand implements Callable<Integer> {
 
@@ -41,7 +45,7 @@ public final class TransactionsCommand implements Callable<Integer> {
     @Option(
             names = "--resolve",
             paramLabel = "NODE",
-            description = "End the blocked transactions of the coordinator with this name or id.")
+            description = "Resolve the blocked transactions of the coordinator with this name or id.")
     private @Nullable String coordinator;
 
     @Option(names = "--json", description = "Print one JSON document instead of a table.")

@@ -6,7 +6,7 @@ import io.murmur.server.http.status.TransactionsDocument;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Describes blocked transactions and their outcomes for people.
+/// Formats blocked transactions and their outcomes as human-readable text.
 final class TransactionsText {
 
     private static final String ADVICE = """

@@ -1,4 +1,4 @@
-/// `murmur transactions`: lists and resolves blocked two-phase transactions.
+/// Implements `murmur transactions`, which lists and resolves blocked two-phase transactions.
 @NullMarked
 package io.murmur.cli.transactions;
 

@@ -9,13 +9,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Formats what a verification says of `raft` namespaces, or of `paxos` namespaces.
+/// Formats one section of the output of `murmur verify`: the section for `raft` namespaces or the one for `paxos`
+/// namespaces.
 record LedVerificationText(LedVerification led, boolean isPaxos) {
 
     private static final int PARTITIONS_MAX = 20;
     private static final String COMPARED = "compared";
 
-    /// The sections that a verification has.
+    /// Returns a formatter for each section that the verification contains.
     static List<LedVerificationText> of(Verification found) {
         List<LedVerificationText> sections = new ArrayList<>();
         if (found.led() != null) {
@@ -27,6 +28,8 @@ record LedVerificationText(LedVerification led, boolean isPaxos) {
         return sections;
     }
 
+    /// Returns the number of partitions with each verdict, and the reasons why replicas could not be compared.
+    ///
     /// @param read whether rows were compared
     String summary(boolean read) {
         List<String> counts = new ArrayList<>();
@@ -68,7 +71,7 @@ record LedVerificationText(LedVerification led, boolean isPaxos) {
         };
     }
 
-    /// The partitions in which keys differ.
+    /// Lists the partitions in which keys differ between replicas.
     String details() {
         StringBuilder text = new StringBuilder();
         List<LedVerification.Partition> shown = led.partitions().stream()
@@ -109,7 +112,8 @@ record LedVerificationText(LedVerification led, boolean isPaxos) {
         return text.toString();
     }
 
-    /// What to do where these namespaces have the worst verdict; null if they do not, or need no advice of their own.
+    /// Returns advice for the operator about the overall `verdict`. Returns null if no partition of this section
+    /// has that verdict, or if the general advice is enough.
     @Nullable
     String conclusion(String verdict) {
         if (!led.byVerdict().containsKey(verdict)) {
@@ -118,15 +122,15 @@ record LedVerificationText(LedVerification led, boolean isPaxos) {
         return switch (verdict) {
             case Verification.AGREED, Verification.INCOMPLETE -> null;
             case "damaged" ->
-                "Some rows cannot be read. The node named above fetches them anew once the other replicas are up and"
-                        + " whole. Its log says what it waits for.";
+                "Some rows cannot be read. The node named above fetches them again once the other replicas are up"
+                + " and intact. Its log says what it is waiting for.";
             default ->
                 isPaxos
                         ? "Replicas of paxos namespaces differ. They repair each other, which can take a minute or"
                                 + " two: verify again. If the same keys still differ, please report it."
                         : "Replicas that follow a leader differ, and nothing repairs that: please report it. While the"
-                                + " others are up: stop the node that is wrong, move the folder partitions out of its"
-                                + " data directory, and start it. It fetches the rows from them.";
+                                + " others are up: stop the node that is wrong, move the directory partitions out of its"
+                                + " data directory, and start it. It fetches the rows from the others.";
         };
     }
 }

@@ -28,8 +28,8 @@ record PartitionRange(int from, int to) {
             }
         }
         throw new IllegalArgumentException(
-                "\"" + text + "\" is no range of partitions; it must be one, such as 7, or two"
-                        + " with the lower first, such as 0-15");
+                "\"" + text + "\" is not a range of partitions; give one number, such as 7, or two"
+                + " with the lower first, such as 0-15");
     }
 
     /// Splits the range into parts of at most `size` partitions, in order.

@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Formats the result of a verification as text for people.
+/// Formats the result of `murmur verify` as human-readable text.
 final class VerificationText {
 
     private static final int PARTITIONS_MAX = 20;
@@ -60,13 +60,13 @@ final class VerificationText {
         line(conclusion(found));
     }
 
-    /// Prints the last outage with each other node.
+    /// Prints the most recent outage between the queried node and each other node.
     private void cuts(Verification found) {
         Set<String> said = new HashSet<>();
         for (OutageDocument.Seen cut : found.cuts()) {
             if (!cut.sinceStart() && said.add(cut.peer())) {
-                line(found.node() + " was out of touch with " + cut.peer() + " from " + cut.from() + " "
-                        + howItEnded(cut) + (said.size() == 1 ? "; murmur outages tells more" : ""));
+                line(found.node() + " could not reach " + cut.peer() + " from " + cut.from() + " "
+                        + howItEnded(cut) + (said.size() == 1 ? "; see murmur outages" : ""));
             }
         }
     }
@@ -81,7 +81,8 @@ final class VerificationText {
         return "to " + cut.until() + " and " + agreement + ", " + counted((int) cut.conflicts(), "conflict");
     }
 
-    /// Incomplete partitions are left out, because the replicas that did not answer are listed already.
+    /// Returns whether to print the details of a partition. Incomplete partitions are left out, because the
+    /// replicas that did not reply are already listed.
     private static boolean isWorthALook(Verification.Partition partition) {
         return !List.of(Verification.AGREED, Verification.INCOMPLETE).contains(partition.verdict());
     }
@@ -125,18 +126,18 @@ final class VerificationText {
         return switch (found.verdict()) {
             case Verification.AGREED -> "All replicas agree.";
             case Verification.INCOMPLETE ->
-                "What was looked at agrees. Start the replicas that are away, or give it more time (--range), and"
-                        + " verify again.";
+                "The replicas that were checked agree. Start the nodes that are down, or check fewer partitions"
+                + " at a time (--range), and verify again.";
             case "unsettled" ->
-                "Nothing differs that was not just written, but some partitions were written to all the time; verify"
-                        + " again when less is written.";
+                "Only recently written keys differ, but some partitions were written to continuously; verify"
+                + " again when there are fewer writes.";
             case "damaged" ->
-                "Some rows are not as they were written; other replicas serve their keys. While those are up: stop the"
-                        + " node named above, move the folder db out of its data directory, start it once with"
-                        + " --accept-loss.";
+                "Some rows are corrupt; other replicas serve their keys. While those are up: stop the"
+                + " node named above, move the directory db out of its data directory, start it once with"
+                + " --accept-loss.";
             default ->
-                "Replicas differ. What exchanges see they repair within seconds: verify again; what stays is named"
-                        + " above.";
+                "Replicas differ. Anti-entropy repairs the differences that it detects within seconds, so verify"
+                + " again. The keys that differ are listed above.";
         };
     }
 }

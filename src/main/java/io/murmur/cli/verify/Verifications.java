@@ -12,10 +12,10 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Combines the results for several ranges of partitions.
+/// Combines the verification results for several ranges of partitions.
 final class Verifications {
 
-    /// From best to worst. An unknown verdict, from a later version, counts as the worst.
+    /// The verdicts, from best to worst. An unknown verdict from a later version counts as the worst.
     private static final List<String> VERDICTS =
             List.of(Verification.AGREED, Verification.INCOMPLETE, "unsettled", "damaged", "different");
 
@@ -23,7 +23,7 @@ final class Verifications {
 
     /// Combines several results into one.
     ///
-    /// @param parts the results of one node, at least one
+    /// @param parts at least one result, all from the same node
     static Verification joined(List<Verification> parts) {
         Verification last = parts.getLast();
         Map<String, Integer> byVerdict = new TreeMap<>();
@@ -58,7 +58,8 @@ final class Verifications {
                 joinedLed(parts, Verification::paxos));
     }
 
-    /// The result of a request that has continued an earlier one. It includes all of that but its duration.
+    /// Returns the result of a request that continued an earlier request. `last` already includes everything from
+    /// `earlier` except its duration, so only the durations are added.
     static Verification continued(Verification earlier, Verification last) {
         return new Verification(
                 last.format(),
@@ -97,7 +98,7 @@ final class Verifications {
         return byVerdict.isEmpty() ? null : new LedVerification(rows, byVerdict, partitions);
     }
 
-    /// The worst verdict of all parts. An unfinished verification is at best incomplete.
+    /// Returns the worst verdict of all parts. An unfinished verification is at best incomplete.
     private static String worst(List<Verification> parts, boolean finished) {
         List<String> verdicts = new ArrayList<>(List.of(finished ? Verification.AGREED : Verification.INCOMPLETE));
         parts.forEach(part -> verdicts.add(part.verdict()));

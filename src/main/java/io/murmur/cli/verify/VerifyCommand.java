@@ -25,18 +25,20 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// `murmur verify`: checks that all replicas agree. Exit code 0 when they do and every row is intact, 1 when not or
-/// when this cannot be determined, 2 when the command is wrong.
+/// Implements `murmur verify`, which checks that all replicas agree.
+///
+/// The exit code is 0 if they agree and every row is intact. It is 1 if they do not or the check could not be
+/// completed, and 2 for invalid arguments.
 @Command(
         name = "verify",
         mixinStandardHelpOptions = true,
         description = {
-            "Shows whether all replicas of each partition hold the same.",
-            "One node asks every replica for the clock and the Merkle root of its replica, and each replica reads"
-                    + " every row and compares it with its checksum, its index and its tree. What differs is named by"
-                    + " key.",
+            "Checks that all replicas of each partition hold the same data.",
+            "One node collects the partition clock and the Merkle root of every replica. Each replica also"
+            + " checks every row against its checksum, its index and its Merkle tree. Keys that differ"
+            + " are listed.",
             "In raft and paxos namespaces, replicas compare their rows with each other.",
-            "Exit code 0 when all agree and all is whole, else 1."
+            "The exit code is 0 if all replicas agree and all rows are intact, otherwise 1."
         })
 public final class VerifyCommand implements Callable<Integer> {
 
@@ -52,13 +54,13 @@ public final class VerifyCommand implements Callable<Integer> {
             names = "--range",
             paramLabel = "FROM-TO",
             converter = PartitionRange.Converter.class,
-            description = "Partitions to look at, such as 0-15 or 7. Default: all.")
+            description = "The partitions to check, such as 0-15 or 7. Default: all.")
     private @Nullable PartitionRange range;
 
-    @Option(names = "--quick", description = "Compare clocks and roots only, and places in logs; read no rows.")
+    @Option(names = "--quick", description = "Compare only clocks, Merkle roots and log positions. Do not read rows.")
     private boolean quick;
 
-    @Option(names = "--json", description = "Print one JSON document with what each replica said of each partition.")
+    @Option(names = "--json", description = "Print one JSON document with each replica's result for each partition.")
     private boolean json;
 
     @Mixin
@@ -102,7 +104,8 @@ public final class VerifyCommand implements Callable<Integer> {
         String query = "/verify?partitions=" + part + "&read=" + !quick + "&all=" + json + "&ticket="
                 + RandomGenerator.getDefault().nextLong(1, Long.MAX_VALUE);
         Verification answer = server.get(query, StatusJson::readVerification);
-        // A partition with a leader may hold a whole namespace. The node goes on with it between two requests.
+        // A Raft group can hold a whole namespace, which may be too much for one request. Repeat the request with the
+        // same ticket while it makes progress. The node continues where it stopped.
         long rows = 0;
         while (rowsOfUnfinished(answer) > rows) {
             rows = rowsOfUnfinished(answer);
@@ -113,7 +116,8 @@ public final class VerifyCommand implements Callable<Integer> {
         return answer;
     }
 
-    /// How many rows of Raft and Paxos groups were compared so far; 0 if none are left.
+    /// Returns the number of rows of Raft and Paxos groups that were compared so far, or 0 if all groups are
+    /// finished.
     private static long rowsOfUnfinished(Verification answer) {
         long rows = 0;
         boolean isFinished = true;

@@ -1,4 +1,5 @@
-/// `murmur verify`: asks one node whether the replicas of all partitions agree, and shows the result.
+/// Implements `murmur verify`, which asks one node whether the replicas of all partitions agree and prints the
+/// result.
 @NullMarked
 package io.murmur.cli.verify;
 

@@ -90,11 +90,11 @@ final class CertificatesCommandTest {
     void saysWhichHostsACertificateLacksThatIsThere() {
         run("n0=10.0.0.1");
         run("n0=10.0.0.1");
-        assertTrue(out.toString().endsWith("n0.pem is there and stays as it is\n"), out::toString);
+        assertTrue(out.toString().endsWith("n0.pem exists and was not changed\n"), out::toString);
         run("n0=10.0.0.1,10.0.0.7");
         assertTrue(
                 out.toString()
-                        .endsWith("n0.pem is there and stays as it is, without 10.0.0.7. For a new one move it and "
+                        .endsWith("n0.pem exists and was not changed, without 10.0.0.7. For a new one move it and "
                                 + folder.resolve("tls/n0-key.pem") + " away first\n"),
                 out::toString);
     }
@@ -192,6 +192,6 @@ final class CertificatesCommandTest {
     @Test
     void asksForWhom() {
         assertEquals(ExitCode.USAGE, run());
-        assertTrue(err.toString().startsWith("For whom?"), err::toString);
+        assertTrue(err.toString().startsWith("Name at least one node"), err::toString);
     }
 }

@@ -135,7 +135,7 @@ class ConfigCommandTest {
         // It is not sure that there will be such a service.
         user = new ServiceUser("alice", account, null, false);
         assertEquals(ExitCode.OK, run(Map.of(), "check", file), err::toString);
-        assertTrue(out.toString().startsWith("warning: should a service run the node: the user alice"), out::toString);
+        assertTrue(out.toString().startsWith("warning: if a service runs the node: the user alice"), out::toString);
     }
 
     @Test

@@ -148,7 +148,7 @@ final class ExplainCommandTest {
         7 7 8 | A reader is shown "v7": a majority of the replicas has it.
         7 0 0 | A reader is shown nothing: the key does not exist.
         7 0   | The next read decides what is shown: no majority of the replicas has shown the same value.
-        7     | No reader is answered while so few replicas are: no majority
+        7     | Reads fail while so few replicas are reachable: no majority
         """)
     void showsThePaxosValueThatAMajorityHas(String versions, String outcome) {
         int[] held =

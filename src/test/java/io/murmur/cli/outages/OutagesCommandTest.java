@@ -102,7 +102,7 @@ final class OutagesCommandTest {
         assertSays("a     c                  22:13:20.000  22:14:20.000  60.0 s  1234             56 (7.6 KiB)  1.5 s");
         assertSays("c     a                  22:13:20.000  22:14:20.000  60.0 s  1234             56 (7.6 KiB)  2.0 s");
         assertSays("written on both sides: 1 key\n    1 several values stand\n    \"cart:7\": several values stand");
-        assertSays("All nodes have come together again.");
+        assertSays("All nodes have converged again.");
     }
 
     /// Nobody can write on both sides where a majority of the replicas is needed.
@@ -122,7 +122,7 @@ final class OutagesCommandTest {
     void failsWhileReplicasStillDiffer() {
         views.get(1).sawCuts(new OutageHistory(List.of(outage(2, Outage.NOT_YET))), ConflictOutcome.SUPERSEDED);
         assertEquals(1, run("--address", address), output);
-        assertSays("Not all nodes have come together again.");
+        assertSays("Not all nodes have converged again.");
     }
 
     @Test
@@ -138,7 +138,7 @@ final class OutagesCommandTest {
     void namesNodesThatDoNotAnswer() throws Exception {
         views.get(0).see(2, false, 1_000, "none", "127.0.0.1:1");
         assertEquals(1, run("--address", address), output);
-        assertSays("c did not say what it saw: nobody answers at 127.0.0.1:1");
+        assertSays("c did not report its outages: nobody answers at 127.0.0.1:1");
     }
 
     @Test

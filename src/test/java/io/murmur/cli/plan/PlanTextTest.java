@@ -46,9 +46,9 @@ final class PlanTextTest {
 
             Draft: weight b 50, balance
             8 replicas move, about 80.0 MiB: about 10 s at the 8.0 MiB/s of the last moves.
-            Copies of each key in reach: 1 now, at least 1 at each step, 2 in the end.
+            Reachable copies of each key: 1 now, at least 1 at each step, 2 in the end.
             Note: mind the gap.
-            murmur plan commit carries it out; murmur plan abort forgets it.
+            murmur plan commit executes it; murmur plan abort discards it.
             """, PlanText.of(FakePlans.plan(draft(null, 8, true), null)));
     }
 

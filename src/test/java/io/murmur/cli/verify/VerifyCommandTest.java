@@ -107,11 +107,11 @@ final class VerifyCommandTest {
                 ConflictOutcome.SUPERSEDED);
         assertEquals(0, run());
         assertSays(
-                "a was out of touch with b from 2023-11-14T22:13:20Z until now; murmur outages tells more\n",
-                "a was out of touch with c from 2023-11-14T22:13:20Z to 2023-11-14T22:14:20Z and agreed with it 1.5 s"
+                "a could not reach b from 2023-11-14T22:13:20Z until now; see murmur outages\n",
+                "a could not reach c from 2023-11-14T22:13:20Z to 2023-11-14T22:14:20Z and agreed with it 1.5 s"
                         + " later, 2 conflicts\n");
         assertEquals(
-                2, output.lines().filter(line -> line.contains("out of touch")).count(), output);
+                2, output.lines().filter(line -> line.contains("could not reach")).count(), output);
     }
 
     @Test
@@ -139,7 +139,7 @@ final class VerifyCommandTest {
                                 FakeNodeView.id(2), new Flaw(Flaw.Kind.OBJECT_UNREADABLE, 5, Key.of("k"))),
                         new AuditReport.Found(FakeNodeView.id(2), new Flaw(Flaw.Kind.INDEX_UNLIKE_TREE, 6, null)))));
         assertEquals(1, run("--range", "3"));
-        assertSays("  c: object unreadable, key \"k\"", "  c: index unlike tree, segment 6", "Some rows are not");
+        assertSays("  c: object unreadable, key \"k\"", "  c: index unlike tree, segment 6", "Some rows are corrupt");
     }
 
     @Test
@@ -199,7 +199,7 @@ final class VerifyCommandTest {
                 new TreeMap<>(),
                 true));
         assertEquals(1, run("--range", "3"));
-        assertSays("incomplete 1", "c did not answer", "What was looked at agrees.");
+        assertSays("incomplete 1", "c did not answer", "The replicas that were checked agree.");
         assertFalse(output.contains("partition 3"), output);
     }
 
@@ -208,7 +208,7 @@ final class VerifyCommandTest {
     void checksFewerPartitionsAtOnceAfterTimeout() {
         view.audit(new AuditReport(List.of(), List.of(), new TreeMap<>(), false));
         assertEquals(1, run("--range", "0-7"));
-        assertSays("0 partitions in 12.0 s", "give it more time");
+        assertSays("0 partitions in 12.0 s", "check fewer partitions");
     }
 
     @Test
@@ -230,7 +230,7 @@ final class VerifyCommandTest {
     @Test
     void refusesInvalidRanges() {
         assertEquals(2, run("--range", "9-3"));
-        assertSays("\"9-3\" is no range of partitions");
+        assertSays("\"9-3\" is not a range of partitions");
         assertEquals(2, run("--range", "0-16"));
         assertSays("--range is 0-16; this cluster has partitions 0 to 15");
     }
