@@ -5,23 +5,25 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Commands that return at once. Each future completes, at the latest with a [MurmurException] at its timeout.
+/// Commands that return a future instead of waiting for the reply. Every future completes. If there is no reply
+/// within the timeout, it fails with a [MurmurException].
 ///
-/// A call waits only if the client already has its [most calls in flight][ClientSettings.Builder#maxInFlight].
-/// Callbacks run on a pool of the client, never on its network thread.
+/// A call blocks only if the client has reached its [limit of calls in flight][ClientSettings.Builder#maxInFlight].
+/// Callbacks run on a thread pool of the client, never on its network thread.
 public interface AsyncCommands {
     /// Executes any command, such as `call("ZRANGE", "scores", 0, 9)`.
     ///
-    /// @param words each is a string, a byte array or a number
-    /// @throws IllegalArgumentException for a command that would change a connection, such as `MULTI` or `SELECT`
+    /// @param words the command's name and arguments, each a string, a byte array or a number
+    /// @throws IllegalArgumentException if the command would change the state of a connection, as `MULTI` and
+    ///     `SELECT` do
     CompletableFuture<Reply> call(Object... words);
 
-    /// Returns the value of a key in UTF-8; null if it is missing.
+    /// Returns the value of a key decoded as UTF-8, or null if the key does not exist.
     default CompletableFuture<@Nullable String> get(String key) {
         return call("GET", key).thenApply(Reply::asText);
     }
 
-    /// Returns the value of a key; null if it is missing.
+    /// Returns the value of a key, or null if the key does not exist.
     default CompletableFuture<byte @Nullable []> getBytes(String key) {
         return call("GET", key).thenApply(Reply::asBytes);
     }
@@ -36,7 +38,8 @@ public interface AsyncCommands {
         return call("SET", key, value, "PX", timeToLive.toMillis()).thenAccept(reply -> {});
     }
 
-    /// Sets a key only if it is missing, and returns whether it was. Needs `raft` or `paxos`.
+    /// Sets a key only if it does not exist, and returns whether the key was set. Requires a `raft` or `paxos`
+    /// namespace.
     default CompletableFuture<Boolean> setIfAbsent(String key, Object value) {
         return call("SETNX", key, value).thenApply(reply -> reply.asLong() > 0);
     }
@@ -51,7 +54,7 @@ public interface AsyncCommands {
         return call("EXISTS", key).thenApply(reply -> reply.asLong() > 0);
     }
 
-    /// Lets a key expire after the given time, and returns whether it exists.
+    /// Sets a key to expire after the given time, and returns whether the key exists.
     default CompletableFuture<Boolean> expire(String key, Duration timeToLive) {
         return call("PEXPIRE", key, timeToLive.toMillis()).thenApply(reply -> reply.asLong() > 0);
     }
@@ -61,7 +64,7 @@ public interface AsyncCommands {
         return call("INCRBY", key, by).thenApply(Reply::asLong);
     }
 
-    /// Returns a field of a hash; null if it is missing.
+    /// Returns a field of a hash, or null if the field does not exist.
     default CompletableFuture<@Nullable String> getField(String key, String field) {
         return call("HGET", key, field).thenApply(Reply::asText);
     }

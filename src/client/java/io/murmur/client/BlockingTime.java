@@ -5,14 +5,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 
-/// How long a blocking command, such as `BLPOP`, asks the node to wait. The client's timeout comes on top of that.
+/// Extracts how long a blocking command, such as `BLPOP`, asks the node to wait. The client adds this time to its own
+/// timeout.
 final class BlockingTime {
-    /// Far away, but without overflow when it is added to a time.
+    /// A duration that stands for "no limit", but does not overflow when it is added to a time.
     static final long FOREVER_NANOS = Long.MAX_VALUE / 4;
 
     private BlockingTime() {}
 
-    /// 0 for a malformed command, which the node refuses at once.
+    /// Returns the command's blocking time. Returns 0 for a malformed command, which the node rejects immediately.
     static long nanosOf(Command command) {
         List<String> words = command.words().stream()
                 .map(word -> new String(word, StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT))

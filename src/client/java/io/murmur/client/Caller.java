@@ -17,11 +17,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Starts calls within the client's limits, and turns their outcomes into replies or exceptions. Thread-safe.
+/// Starts calls within the client's [Limits], and converts their outcomes into replies or exceptions. It sits between
+/// the public API, such as [MurmurClient], and the [EventLoopClient]. Thread-safe.
 ///
-/// A `CompletableFuture<Outcome>` never fails. It completes on the network thread, so users must not get one.
+/// A `CompletableFuture<Outcome>` never fails. It completes on the network thread, so it must never be returned to
+/// the application.
 final class Caller {
-    /// Nodes keep an operation id for an hour. This leaves room for the longest timeout before and after it.
+    /// How long the application may retry a write whose outcome is unknown. Nodes keep an operation id for an hour,
+    /// which covers this time plus the longest timeout of both the first call and the retry.
     private static final long RETRY_NANOS_MAX = TimeUnit.MINUTES.toNanos(30);
 
     private final EventLoopClient loop;
@@ -29,8 +32,8 @@ final class Caller {
     private final Meters meters;
     private final long timeoutNanos;
     private final Limits limits;
-    /// It is never shut down, because failing calls may still add tasks. Its threads are daemons, and end when
-    /// idle.
+    /// The pool that runs the application's callbacks. It is never shut down, because failing calls may still add
+    /// tasks. Its threads are daemons, and exit when they are idle.
     private final ForkJoinPool callbacks = new ForkJoinPool(
             Math.max(2, Runtime.getRuntime().availableProcessors()),
             ForkJoinPool.defaultForkJoinWorkerThreadFactory,
@@ -57,12 +60,12 @@ final class Caller {
         return timeoutNanos;
     }
 
-    /// Of a call that begins now.
+    /// Returns the deadline for a call that starts now.
     long deadline() {
         return System.nanoTime() + timeoutNanos;
     }
 
-    /// Executes a command of the user, from the near cache if possible.
+    /// Executes a command for the application. The reply comes from the near cache if possible.
     Reply call(Command command, long timeoutNanos) {
         Reply cached = cached(command);
         Request request = Request.of(command);
@@ -107,12 +110,12 @@ final class Caller {
         }
     }
 
-    /// Waits until there is room, so it must not run on the network thread.
+    /// Starts a call as soon as the [Limits] allow it. This may block, so it must not run on the network thread.
     private Call start(Request request, long deadlineNanos, @Nullable Identity earlier, Consumer<Outcome> completion) {
         boolean blocks = !request.isTransaction() && request.command().mayBlock();
         boolean needsLane = request.lane() == Request.ANY_LANE && (blocks || request.isTransaction());
         int lane = needsLane ? limits.takeLane(deadlineNanos) : request.lane();
-        // The number of exclusive lanes already limits their calls.
+        // A call on an exclusive connection needs no further permit, because those connections are limited too.
         boolean hasRoom = needsLane ? lane != Request.ANY_LANE : limits.reserve(deadlineNanos);
         Call call = callOf(
                 request.inLane(lane),
@@ -136,7 +139,7 @@ final class Caller {
         return call;
     }
 
-    /// Sends a request without waiting for room. Any thread may call this.
+    /// Sends a request immediately, bypassing the [Limits]. May be called from any thread.
     void send(Request request, long deadlineNanos, Consumer<Outcome> completion) {
         loop.submit(callOf(request, deadlineNanos, completion));
     }
@@ -152,13 +155,14 @@ final class Caller {
         });
     }
 
-    /// Like [#pause], but leaves a fifth of the timeout. A round that began later could end with an unknown outcome
-    /// although no node has failed.
+    /// Waits like [#pause], but treats the last fifth of the timeout as expired. A write that started so late could
+    /// time out with an unknown outcome even though no node has failed.
     boolean pauseBeforeWrite(int round, long deadlineNanos) {
         return pause(round, deadlineNanos - timeoutNanos / 5);
     }
 
-    /// Waits before the next round of a contended operation. False at the deadline, or after an interrupt.
+    /// Waits a random time before the next round of a contended operation. Returns false if the deadline has passed
+    /// or the thread was interrupted.
     static boolean pause(int round, long deadlineNanos) {
         long longest = TimeUnit.MILLISECONDS.toNanos(1L << Math.min(round, 7));
         LockSupport.parkNanos(
@@ -173,7 +177,8 @@ final class Caller {
         return outcome.reply();
     }
 
-    /// Completes the future of a user, on a thread that may run its callbacks.
+    /// Completes the application's future on the callback pool, so that its callbacks cannot block the network
+    /// thread.
     void deliver(Request request, Outcome outcome, CompletableFuture<Reply> result) {
         runCallback(
                 outcome.kind() == Outcome.Kind.ANSWERED
@@ -197,7 +202,8 @@ final class Caller {
             return new NotExecutedException(what, outcome.reason(), code);
         }
         Identity identity = outcome.retry();
-        // A session would not learn of the retry, and nobody would renew a lock.
+        // No retry is offered in a session, whose token would miss the write, or for a lock, which would not be
+        // renewed.
         if (identity == null || request.session() != null || what.equals("KV.LOCK")) {
             return new OutcomeUnknownException(what, outcome.reason(), code, null);
         }

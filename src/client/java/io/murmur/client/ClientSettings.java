@@ -32,7 +32,7 @@ public final class ClientSettings {
     final int maxInFlight;
     final long cacheBytes;
     final Duration cacheAge;
-    /// Not typed, because Micrometer may be absent.
+    /// The Micrometer `MeterRegistry`. Its type is `Object` because Micrometer may not be on the class path.
     final @Nullable Object registry;
 
     private final RoutingSettings routing;
@@ -68,7 +68,7 @@ public final class ClientSettings {
                 (int) Math.min(connectTimeout.toMillis(), Integer.MAX_VALUE));
     }
 
-    /// Begins with the defaults.
+    /// Returns a builder with the default settings.
     public static Builder builder() {
         return new Builder();
     }
@@ -81,7 +81,8 @@ public final class ClientSettings {
         return connections;
     }
 
-    /// A call must not retry for longer than nodes keep its operation id.
+    /// Validates a timeout. It has an upper limit because a call must not retry for longer than nodes keep its
+    /// operation id.
     static Duration timeoutOf(Duration time) {
         if (time.compareTo(TIME_MIN) < 0 || time.compareTo(TIMEOUT_MAX) > 0) {
             throw new IllegalArgumentException("timeout must be between 1 ms and 10 minutes, not " + time);
@@ -104,7 +105,8 @@ public final class ClientSettings {
         return number;
     }
 
-    /// Collects settings. A later call overrides an earlier one. A wrong value gets an [IllegalArgumentException].
+    /// Collects settings. A later call overrides an earlier one. An invalid value causes an
+    /// [IllegalArgumentException].
     public static final class Builder {
         private List<Address> seeds = List.of();
         private String user = "default";
@@ -129,10 +131,11 @@ public final class ClientSettings {
 
         private Builder() {}
 
-        /// Applies a URL:
+        /// Applies the settings in a URL of the form
         /// `murmur[s]://[user[:password]@]host[:port][,host[:port]...][/database][?name=value&...]`.
         ///
-        /// `murmurs` means TLS. The names are those of [#config].
+        /// The scheme `murmurs` turns TLS on. The query parameters have the same names as the keys of
+        /// [#config].
         public Builder url(String url) {
             SettingsText.applyUrl(url, this);
             return this;
@@ -146,7 +149,8 @@ public final class ClientSettings {
             return this;
         }
 
-        /// Sets the nodes that are asked first, as `host` or `host:port`. The default port is 7378.
+        /// Sets the nodes that the client contacts first to discover the cluster, each as `host` or
+        /// `host:port`. The default port is 7378.
         public Builder seeds(String... addresses) {
             seeds = Stream.of(addresses).map(SettingsText::addressOf).toList();
             return this;
@@ -170,7 +174,7 @@ public final class ClientSettings {
             return this;
         }
 
-        /// Names the client in `CLIENT LIST` and in its metrics.
+        /// Sets the name of the client in `CLIENT LIST` and in its metrics.
         public Builder name(String text) {
             if (!text.matches("[!-~]+")) {
                 throw new IllegalArgumentException("the name of a client must be printable ASCII without spaces");
@@ -179,7 +183,7 @@ public final class ClientSettings {
             return this;
         }
 
-        /// Sets the zone of the client. It prefers replicas there.
+        /// Sets the zone of the client. The client prefers replicas in the same zone.
         public Builder zone(String name) {
             zone = name;
             return this;
@@ -197,33 +201,35 @@ public final class ClientSettings {
             return this;
         }
 
-        /// Sets after how long a silent node counts as down. The default is 1 s. Keep it well above the round
-        /// trip.
+        /// Sets how long a node may be silent before the client considers it down. The default is 1 s. Keep it
+        /// well above the round-trip time.
         public Builder silence(Duration time) {
             silence = positive("silence", time);
             return this;
         }
 
-        /// Sets the least time after which a read also goes to a second node; zero for never. The default is 20
-        /// ms.
+        /// Sets the minimum time after which a slow read is also sent to a second node. Zero turns this off.
+        /// The default is 20 ms.
         public Builder hedgeAfter(Duration time) {
             hedgeAfter = time.isZero() ? time : positive("hedge-after", time);
             return this;
         }
 
-        /// Sets the most shared connections to a node for `raft` and `paxos` keys. The default is 8.
+        /// Sets the maximum number of shared connections to each node for `raft` and `paxos` keys. The default
+        /// is 8.
         public Builder connections(int count) {
             connections = within("connections", count, 1, CONNECTIONS_MAX);
             return this;
         }
 
-        /// Sets how many calls can be in flight. Further ones wait. The default is 4,096.
+        /// Sets the maximum number of calls in flight. Further calls wait. The default is 4,096.
         public Builder maxInFlight(int count) {
             maxInFlight = within("max-in-flight", count, 1, Integer.MAX_VALUE);
             return this;
         }
 
-        /// Turns the near cache on, with about this many bytes of heap. The default is 0, for none.
+        /// Turns the near cache on, and limits it to about this number of bytes of heap. The default is 0,
+        /// which turns it off.
         public Builder nearCache(long bytes) {
             if (bytes != 0 && bytes < CACHE_BYTES_MIN) {
                 throw new IllegalArgumentException(
@@ -233,13 +239,13 @@ public final class ClientSettings {
             return this;
         }
 
-        /// Sets how long the near cache keeps a reply at most. The default is 5 minutes.
+        /// Sets the maximum time for which the near cache keeps a reply. The default is 5 minutes.
         public Builder nearCacheMaxAge(Duration time) {
             cacheAge = positive("near-cache-max-age", time);
             return this;
         }
 
-        /// Turns TLS on or off. The certificate of a node must name the host under which it is reached.
+        /// Turns TLS on or off. A node's certificate must name the host that the client connects to.
         public Builder tls(boolean isOn) {
             usesTls = isOn;
             return this;
@@ -252,7 +258,7 @@ public final class ClientSettings {
             return this;
         }
 
-        /// Turns TLS on, and presents the certificate in a PEM file. It needs [#tlsKey].
+        /// Turns TLS on, and presents the client certificate in a PEM file. Requires [#tlsKey].
         public Builder tlsCertificate(Path file) {
             usesTls = true;
             certificate = file;
@@ -279,7 +285,7 @@ public final class ClientSettings {
             return this;
         }
 
-        /// Checks the settings, and reads the files for TLS.
+        /// Validates the settings, reads the TLS files, and returns the result.
         public ClientSettings build() {
             if (seeds.isEmpty()) {
                 throw new IllegalArgumentException("the client needs the address of a node; set url or seeds");

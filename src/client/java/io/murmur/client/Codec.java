@@ -12,18 +12,19 @@ public interface Codec<T> {
     /// Returns the bytes to store.
     byte[] encode(T value);
 
-    /// Returns the value that was stored.
+    /// Converts stored bytes back into a value.
     ///
-    /// @throws IllegalArgumentException if the bytes are no such value
+    /// @throws IllegalArgumentException if the bytes do not encode a value of this type
     T decode(byte[] bytes);
 
-    /// JSON through Jackson. Unknown properties are an error, because an update would silently drop them.
+    /// Returns a codec that stores values as JSON, using Jackson. Unknown properties are an error, because an
+    /// update would silently drop them.
     static <T> Codec<T> json(Class<T> type) {
         JsonMapper mapper = JsonMapper.builder().findAndAddModules().build();
         return json(mapper, mapper.constructType(type));
     }
 
-    /// JSON through your own mapper, also for generic types.
+    /// Returns a JSON codec that uses your own mapper. It also supports generic types.
     static <T> Codec<T> json(ObjectMapper mapper, JavaType type) {
         return new Codec<>() {
             @Override
@@ -40,12 +41,12 @@ public interface Codec<T> {
                 try {
                     T value = mapper.readValue(bytes, type);
                     if (value == null) {
-                        throw new IllegalArgumentException("the stored value is null, and no " + type.toCanonical());
+                        throw new IllegalArgumentException("the stored value is null instead of a " + type.toCanonical());
                     }
                     return value;
                 } catch (IOException e) {
                     throw new IllegalArgumentException(
-                            "the stored value is no " + type.toCanonical() + ": " + e.getMessage(), e);
+                            "the stored value is not a valid " + type.toCanonical() + ": " + e.getMessage(), e);
                 }
             }
         };

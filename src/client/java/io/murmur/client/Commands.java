@@ -4,22 +4,23 @@ import io.murmur.client.reply.Reply;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// Commands that wait for their reply. Each throws a [MurmurException] if it fails.
+/// Commands that wait for their reply. Each method throws a [MurmurException] if its command fails.
 ///
-/// An interrupt ends the call with such an exception, and leaves the thread interrupted.
+/// If the calling thread is interrupted, the call throws such an exception and the thread stays interrupted.
 public interface Commands {
     /// Executes any command, such as `call("ZRANGE", "scores", 0, 9)`.
     ///
-    /// @param words each is a string, a byte array or a number
-    /// @throws IllegalArgumentException for a command that would change a connection, such as `MULTI` or `SELECT`
+    /// @param words the command's name and arguments, each a string, a byte array or a number
+    /// @throws IllegalArgumentException if the command would change the state of a connection, as `MULTI` and
+    ///     `SELECT` do
     Reply call(Object... words);
 
-    /// Returns the value of a key in UTF-8; null if it is missing.
+    /// Returns the value of a key decoded as UTF-8, or null if the key does not exist.
     default @Nullable String get(String key) {
         return call("GET", key).asText();
     }
 
-    /// Returns the value of a key; null if it is missing.
+    /// Returns the value of a key, or null if the key does not exist.
     default byte @Nullable [] getBytes(String key) {
         return call("GET", key).asBytes();
     }
@@ -34,7 +35,8 @@ public interface Commands {
         call("SET", key, value, "PX", timeToLive.toMillis());
     }
 
-    /// Sets a key only if it is missing, and returns whether it was. Needs `raft` or `paxos`.
+    /// Sets a key only if it does not exist, and returns whether the key was set. Requires a `raft` or `paxos`
+    /// namespace.
     default boolean setIfAbsent(String key, Object value) {
         return call("SETNX", key, value).asLong() > 0;
     }
@@ -49,7 +51,7 @@ public interface Commands {
         return call("EXISTS", key).asLong() > 0;
     }
 
-    /// Lets a key expire after the given time, and returns whether it exists.
+    /// Sets a key to expire after the given time, and returns whether the key exists.
     default boolean expire(String key, Duration timeToLive) {
         return call("PEXPIRE", key, timeToLive.toMillis()).asLong() > 0;
     }
@@ -59,7 +61,7 @@ public interface Commands {
         return call("INCRBY", key, by).asLong();
     }
 
-    /// Returns a field of a hash; null if it is missing.
+    /// Returns a field of a hash, or null if the field does not exist.
     default @Nullable String getField(String key, String field) {
         return call("HGET", key, field).asText();
     }

@@ -7,18 +7,19 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.Objects;
 
-/// Where the time of a call went.
+/// A breakdown of the latency of one call.
 ///
-/// The three parts are those of the last attempt within the cluster. The rest of `total` was spent in the client, on
-/// the way to the node, and on earlier attempts. For a command on several partitions, they are those of the slowest.
+/// `network`, `processing` and `waiting` describe the last attempt inside the cluster. The rest of `total` was spent
+/// in the client, between the client and the node, and on earlier attempts. For a command on several partitions, the
+/// three parts describe the slowest partition.
 ///
-/// @param command its name
-/// @param node the address of the node that has replied
-/// @param attempts how often the command was sent
-/// @param total as the caller has seen it
-/// @param network between nodes
-/// @param processing in nodes and their disks
-/// @param waiting in queues, and for nodes that did not reply
+/// @param command the name of the command
+/// @param node the address of the node that replied
+/// @param attempts the number of times that the command was sent
+/// @param total the latency that the application observed
+/// @param network the time spent in the network between nodes
+/// @param processing the time spent in nodes and their disks
+/// @param waiting the time spent in queues, and waiting for nodes that did not reply
 /// @param operations all steps, as `KV.DELAYS` reports them
 public record Delays(
         String command,

@@ -11,7 +11,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Typed values in the keys with one prefix. Thread-safe.
+/// Reads and writes typed values under keys that share a prefix. Thread-safe.
 ///
 /// @param <T> the type of the values
 public final class Keys<T> {
@@ -28,7 +28,8 @@ public final class Keys<T> {
         hasSiblings(prefix);
     }
 
-    /// Checked at each call too, because the namespace can change.
+    /// Returns whether the key's namespace keeps concurrent values, and throws if there is then no merge function.
+    /// This is checked again on reads and updates, because the settings of a namespace can change.
     private boolean hasSiblings(String key) {
         Topology.Namespace namespace = caller.loop().topology().namespaceOf(key.getBytes(StandardCharsets.UTF_8));
         boolean hasSiblings = namespace.isLeaderless() && namespace.keepsSiblings();
@@ -39,7 +40,7 @@ public final class Keys<T> {
         return hasSiblings;
     }
 
-    /// Returns the value, with concurrent values merged; null if it is missing.
+    /// Returns the value, or null if it does not exist. Concurrent values are merged.
     public @Nullable T get(String id) {
         if (hasSiblings(keyOf(id))) {
             return merged(call("KV.GET", keyOf(id)));
@@ -48,7 +49,7 @@ public final class Keys<T> {
         return bytes == null ? null : codec.decode(bytes);
     }
 
-    /// Replaces the value, whatever it is. Use [#update] if the new value depends on the old one.
+    /// Replaces the value unconditionally. Use [#update] if the new value depends on the old one.
     public void put(String id, T value) {
         call("SET", keyOf(id), codec.encode(value));
     }
@@ -61,10 +62,10 @@ public final class Keys<T> {
     /// Reads the value, changes it and writes it back, without overwriting a concurrent change. Returns the new
     /// value.
     ///
-    /// In `raft` and `paxos` namespaces, `change` runs again if the key has changed meanwhile. In leaderless ones,
-    /// both values are kept, and the next read merges them. The key loses its expiry time.
+    /// In `raft` and `paxos` namespaces, `change` runs again if the key has changed in the meantime. In leaderless
+    /// namespaces, both values are kept, and the next read merges them. The key loses its expiry time.
     ///
-    /// @param change gets null for a missing value, and returns null to delete it
+    /// @param change receives null if the value does not exist, and returns null to delete the value
     public @Nullable T update(String id, Function<@Nullable T, @Nullable T> change) {
         String key = keyOf(id);
         hasSiblings(key);

@@ -7,9 +7,11 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/// Limits the calls in flight, and hands out exclusive lanes. Thread-safe.
+/// Limits the number of calls in flight, and allocates the ids of exclusive connections. A transaction or a blocking
+/// command needs a connection that no other call uses. Thread-safe.
 final class Limits {
-    /// Each needs a connection, so their number is limited.
+    /// The maximum number of exclusive connection ids in use. There is a limit because each id needs its own
+    /// socket.
     private static final int EXCLUSIVE_LANES_MAX = 256;
 
     private final Semaphore room;
@@ -20,14 +22,15 @@ final class Limits {
         this.room = new Semaphore(callsMax);
     }
 
-    /// Why there was no room.
+    /// Returns the reason why the current thread could not get a permit or an exclusive connection.
     static String noRoom() {
         return Thread.currentThread().isInterrupted()
                 ? "the thread was interrupted"
                 : "the client has too many calls in flight";
     }
 
-    /// Takes room for one call, which [#release] returns. False at the deadline, or after an interrupt.
+    /// Waits for a permit for one call, which must be given back with [#release]. Returns false if the deadline
+    /// passes or the thread is interrupted.
     boolean reserve(long deadlineNanos) {
         return acquire(room, deadlineNanos);
     }
@@ -36,8 +39,8 @@ final class Limits {
         room.release();
     }
 
-    /// Takes the lowest free exclusive lane, whose connections are most likely open; [Request#ANY_LANE] if it
-    /// cannot.
+    /// Waits for a free exclusive connection id. It takes the lowest one, whose sockets are most likely to be open
+    /// already. Returns [Request#ANY_CONNECTION] if the deadline passes or the thread is interrupted.
     int takeLane(long deadlineNanos) {
         if (!acquire(laneRoom, deadlineNanos)) {
             return Request.ANY_LANE;
@@ -75,7 +78,7 @@ final class Limits {
             }
         };
         try {
-            // If a callback waits here, its pool starts another thread for the tasks that free the room.
+            // If a callback blocks here, its pool starts another thread, so the tasks that release permits still run.
             ForkJoinPool.managedBlock(waiter);
             return waiter.isReleasable();
         } catch (InterruptedException interrupted) {

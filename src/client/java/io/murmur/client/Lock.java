@@ -11,9 +11,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/// A lock with a fencing token, which the client renews until it is closed. Thread-safe, and not reentrant.
+/// A distributed lock with a fencing token. The client renews its lease until the lock is closed. Thread-safe, and
+/// not reentrant.
 ///
-/// A holder can lose the lock without noticing in time, for example during a long pause of its process. So use the
+/// A holder can lose the lock without noticing in time, for example during a long pause of its process. So access the
 /// protected keys only through [#fenced], and pass [#fencingToken] to other systems.
 public final class Lock implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Lock.class.getName());
@@ -28,7 +29,8 @@ public final class Lock implements AutoCloseable {
     private final Set<Lock> held;
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final CompletableFuture<Reply> lost = new CompletableFuture<>();
-    /// Counted from before the last successful request was sent, so it is not later than at the node.
+    /// The time at which the lease expires. It is measured from before the last successful request was sent, so it
+    /// is never later than the expiry on the node.
     private volatile long expiresNanos;
 
     private Lock(Caller caller, String key, long token, Duration lease, Set<Lock> held) {
@@ -39,9 +41,9 @@ public final class Lock implements AutoCloseable {
         this.held = held;
     }
 
-    /// Returns null if the lock has not become free in time.
+    /// Acquires a lock. Returns null if the lock does not become free within `waitNanos`.
     ///
-    /// @param held contains the lock until it is closed
+    /// @param held the client's open locks, which include the new lock until it is closed
     static @Nullable Lock acquire(Caller caller, String key, Duration lease, long waitNanos, Set<Lock> held) {
         if (lease.compareTo(LEASE_MIN) < 0) {
             throw new IllegalArgumentException("the lease of a lock must be at least 100 ms, not " + lease);
@@ -60,7 +62,8 @@ public final class Lock implements AutoCloseable {
             } else if (System.nanoTime() - sentNanos < lease.toNanos() / 2) {
                 return new Lock(caller, key, reply.asLong(), lease, held).begin(sentNanos);
             } else if (++slowReplies == SLOW_REPLIES_MAX) {
-                // Until now, the same command was sent again, which renews the lock.
+                // A slow reply leaves too little of the lease. The loop resent the command to renew it, without
+                // success.
                 throw new OutcomeUnknownException(
                         "KV.LOCK", "each reply took more than half of the lease of " + lease, "", null);
             }
@@ -97,22 +100,24 @@ public final class Lock implements AutoCloseable {
         });
     }
 
-    /// A number that is higher than that of every earlier holder.
+    /// Returns a number that is higher than the token of every earlier holder.
     public long fencingToken() {
         return token;
     }
 
-    /// Whether the lock is open and its lease has not run out, as far as this process can tell.
+    /// Returns whether the lock is open and its lease has not expired, as far as this process knows.
     public boolean isHeld() {
         return !isClosed.get() && System.nanoTime() - expiresNanos < 0;
     }
 
-    /// Completes if the lock is lost before it is closed: it was deleted, or could not be renewed in time.
+    /// Returns a future that completes if the lock is lost before it is closed. That happens if the lock is deleted
+    /// or cannot be renewed in time.
     public CompletableFuture<Void> lost() {
         return lost.thenAccept(reply -> {});
     }
 
-    /// Commands that fail with the code `FENCED` once a later holder has used their keys in the same way.
+    /// Returns commands that carry this lock's fencing token. They fail with the code `FENCED` once a later holder
+    /// has sent a fenced command for the same key.
     public Commands fenced() {
         return words -> caller.call(Command.of(words).requireStateless().fenced(token), caller.timeoutNanos());
     }
@@ -124,7 +129,7 @@ public final class Lock implements AutoCloseable {
             return;
         }
         held.remove(this);
-        // An interrupt must not keep the lock taken, so this does not use the blocking call.
+        // This avoids the interruptible call, because an interrupt must not prevent the release of the lock.
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
         long patienceNanos = Math.min(caller.timeoutNanos(), lease.toNanos());
         caller.send(
@@ -137,7 +142,8 @@ public final class Lock implements AutoCloseable {
         }
     }
 
-    /// The client is being closed, while the holder may still be working. So the lock is not released.
+    /// Marks the lock as lost because the client is closing. It does not release the lock, because the holder may
+    /// still be working.
     void abandon() {
         if (!isClosed.getAndSet(true)) {
             lost.complete(Reply.NULL);

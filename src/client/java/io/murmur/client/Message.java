@@ -2,8 +2,8 @@ package io.murmur.client;
 
 import io.murmur.client.reply.Reply;
 
-/// A published message.
+/// A message that a [Subscriber] receives.
 ///
-/// @param channel to which it was published
-/// @param content use [Reply#asText] or [Reply#asBytes]
+/// @param channel the channel to which the message was published
+/// @param content the payload, which you can read with [Reply#asText] or [Reply#asBytes]
 public record Message(String channel, Reply content) {}

@@ -2,7 +2,7 @@ package io.murmur.client;
 
 import io.murmur.client.internal.routing.Outcome;
 
-/// Receives what the client measures. By default it is ignored, which works without Micrometer.
+/// Receives the client's measurements. The default methods ignore them, so the client works without Micrometer.
 interface Meters {
     static Meters of(ClientSettings settings) {
         try {

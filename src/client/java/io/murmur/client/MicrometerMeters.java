@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/// Reports to Micrometer. It is loaded only if that is on the class path.
+/// Reports the client's measurements to Micrometer. This class is loaded only if Micrometer is on the class path.
 final class MicrometerMeters implements Meters {
     private final Map<Outcome.Kind, Timer> calls = new EnumMap<>(Outcome.Kind.class);
     private final Counter retries;

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A client of a Murmur cluster. It is thread-safe, so a program needs only one.
+/// A client of a Murmur cluster. It is thread-safe, so a program needs only one instance.
 ///
 /// ```java
 /// try (MurmurClient db = MurmurClient.connect("murmur://db1,db2,db3")) {
@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// }
 /// ```
 ///
-/// It sends each command to the node that executes it, and retries at other nodes until the timeout. A write takes
-/// effect at most once. A failed call throws a [NotExecutedException] or an [OutcomeUnknownException].
+/// The client sends each command to the node that executes it, and retries on other nodes until the timeout. A write
+/// takes effect at most once. A failed call throws a [NotExecutedException] or an [OutcomeUnknownException].
 public final class MurmurClient implements Commands, AutoCloseable {
     private static final long CONNECT_POLL_MILLIS = 50;
 
@@ -49,13 +49,13 @@ public final class MurmurClient implements Commands, AutoCloseable {
         return connect(ClientSettings.builder().url(url).build());
     }
 
-    /// Returns when one of the seeds has described the cluster.
+    /// Connects to the cluster, and waits until one of the seeds has returned the cluster's topology.
     ///
-    /// @throws NotExecutedException if none does within the connect timeout, or the login is refused
+    /// @throws NotExecutedException if no seed replies within the connect timeout, or if the login is rejected
     public static MurmurClient connect(ClientSettings settings) {
         MurmurClient client = new MurmurClient(settings);
         EventLoopClient loop = client.caller.loop();
-        // A little longer than the connections wait, so that their reason is known.
+        // Wait a little longer than the connections do, so that the reason for their failure can be reported.
         long deadlineNanos =
                 System.nanoTime() + settings.connectTimeout.plusSeconds(1).toNanos();
         while (!loop.firstTopology()
@@ -67,7 +67,7 @@ public final class MurmurClient implements Commands, AutoCloseable {
                     .filter(trouble::contains)
                     .findFirst()
                     .orElse("");
-            // With several seeds, only one may have a wrong certificate.
+            // A TLS failure is final only with a single seed, because other seeds may have valid certificates.
             boolean isFinal =
                     !code.isEmpty() || (settings.seeds.size() == 1 && trouble.contains(Connection.TLS_REFUSED));
             if (isFinal
@@ -85,26 +85,30 @@ public final class MurmurClient implements Commands, AutoCloseable {
         return caller.call(Command.of(words).requireStateless(), caller.timeoutNanos());
     }
 
-    /// The same commands with another timeout.
+    /// Returns the same commands with a different timeout.
     public Commands withTimeout(Duration timeout) {
         long nanos = ClientSettings.timeoutOf(timeout).toNanos();
         return words -> caller.call(Command.of(words).requireStateless(), nanos);
     }
 
-    /// Commands that do not wait. Those that are in flight together can take effect in any order.
+    /// Returns commands that do not wait for their replies. Commands that are in flight at the same time can take
+    /// effect in any order.
     public AsyncCommands async() {
         return words -> caller.callAsync(Command.of(words).requireStateless(), caller.timeoutNanos());
     }
 
-    /// Commands that do not wait, and that take effect in order on each key, even across retries.
+    /// Returns commands that do not wait for their replies, and that take effect in order on each key, even across
+    /// retries.
     ///
-    /// Commands on different keys travel together. Those on one key take a round trip each. The near cache is not
-    /// used. After a write with an unknown outcome, this pipeline refuses further commands on its keys.
+    /// Commands on different keys are sent concurrently. Commands on the same key take one round trip each. The
+    /// near cache is not used. After a write with an unknown outcome, this pipeline rejects further commands on the
+    /// keys of that write.
     public AsyncCommands pipeline() {
         return new Pipeline(caller);
     }
 
-    /// Commands that report where their time went, before they return. The near cache is not used.
+    /// Returns commands that pass a breakdown of their latency to `receiver` before they return. The near cache is
+    /// not used.
     public Commands traced(Consumer<Delays> receiver) {
         return words -> {
             Command command = Command.of(words).requireStateless();
@@ -117,18 +121,18 @@ public final class MurmurClient implements Commands, AutoCloseable {
         };
     }
 
-    /// Executes the writes of `body` together and once, in one `raft` namespace. Returns their replies.
+    /// Executes the writes of `body` atomically and at most once, in one `raft` namespace. Returns their replies.
     ///
-    /// If a key that the body has read changes before the commit, the body runs again, until the timeout. So it
-    /// must have no other effects. If it throws, nothing is written. As in Redis, a command that fails does not
-    /// undo the others: its reply has the type [Reply.Type#ERROR].
+    /// If a key that the body has read changes before the commit, the body runs again, until the timeout. So the
+    /// body must have no other side effects. If the body throws, nothing is written. As in Redis, a command that
+    /// fails does not undo the others: its reply has the type [Reply.Type#ERROR].
     public List<Reply> transaction(Consumer<Transaction> body) {
         return Transaction.run(caller, body);
     }
 
-    /// Takes a lock in a `raft` or `paxos` namespace, and waits for as long as another holder has it.
+    /// Acquires a lock in a `raft` or `paxos` namespace, and waits for as long as another holder has it.
     ///
-    /// @param lease for how long the lock outlives a holder that has died. It must be longer than a failover, so
+    /// @param lease how long the lock stays taken after its holder has died. It must be longer than a failover, so
     ///     use at least ten seconds
     public Lock lock(String key, Duration lease) {
         Lock lock = Lock.acquire(caller, key, lease, BlockingTime.FOREVER_NANOS, locks);
@@ -138,14 +142,14 @@ public final class MurmurClient implements Commands, AutoCloseable {
         return lock;
     }
 
-    /// Like [#lock], but returns null if the lock is not free within `wait`. If the cluster does not answer, it
-    /// takes up to the timeout longer, and throws.
+    /// Acquires a lock like [#lock], but returns null if the lock does not become free within `wait`. If the
+    /// cluster does not reply, this method throws after at most `wait` plus the client's timeout.
     public @Nullable Lock tryLock(String key, Duration lease, Duration wait) {
         return Lock.acquire(
                 caller, key, lease, Math.min(TimeUnit.NANOSECONDS.convert(wait), BlockingTime.FOREVER_NANOS), locks);
     }
 
-    /// Begins a session.
+    /// Starts a new [Session].
     public Session session() {
         return new Session(caller, "");
     }
@@ -155,7 +159,8 @@ public final class MurmurClient implements Commands, AutoCloseable {
         return new Session(caller, token);
     }
 
-    /// Subscribes to a channel. Messages that are published after this has returned arrive, unless a node fails.
+    /// Subscribes to a channel. The subscriber receives all messages that are published after this method returns,
+    /// unless a node fails.
     public Subscription subscribe(String channel, Subscriber subscriber) {
         return subscriptions.subscribe(channel, false, Objects.requireNonNull(subscriber, "subscriber"));
     }
@@ -165,18 +170,18 @@ public final class MurmurClient implements Commands, AutoCloseable {
         return subscriptions.subscribe(pattern, true, Objects.requireNonNull(subscriber, "subscriber"));
     }
 
-    /// Typed values in a namespace without concurrent values.
+    /// Returns typed access to keys in a namespace that does not keep concurrent values.
     ///
-    /// @param prefix of the keys, such as `users:`
+    /// @param prefix the common prefix of the keys, such as `users:`
     /// @throws IllegalArgumentException if the namespace keeps concurrent values
     public <T> Keys<T> keys(String prefix, Codec<T> codec) {
         return new Keys<>(caller, prefix, codec, null);
     }
 
-    /// Typed values in any namespace.
+    /// Returns typed access to keys in any namespace.
     ///
-    /// @param prefix of the keys, such as `carts:`
-    /// @param merge combines two concurrent values. Order, grouping and repetition must not change its result
+    /// @param prefix the common prefix of the keys, such as `carts:`
+    /// @param merge combines two concurrent values. It must be commutative, associative and idempotent
     public <T> Keys<T> keys(String prefix, Codec<T> codec, BinaryOperator<T> merge) {
         return new Keys<>(caller, prefix, codec, Objects.requireNonNull(merge));
     }

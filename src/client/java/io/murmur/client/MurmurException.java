@@ -1,6 +1,6 @@
 package io.murmur.client;
 
-/// A call has failed. The subclass says whether it may have taken effect.
+/// Thrown when a call fails. The subclass indicates whether the call may have taken effect.
 public abstract sealed class MurmurException extends RuntimeException
         permits NotExecutedException, OutcomeUnknownException {
     private static final long serialVersionUID = 1;
@@ -12,7 +12,8 @@ public abstract sealed class MurmurException extends RuntimeException
         this.errorCode = errorCode;
     }
 
-    /// The first word of the last error from a node, such as `WRONGTYPE` or `FENCED`; empty if there was none.
+    /// Returns the first word of the last error from a node, such as `WRONGTYPE` or `FENCED`. It is empty if no
+    /// node replied with an error.
     public String errorCode() {
         return errorCode;
     }

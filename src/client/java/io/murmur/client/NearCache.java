@@ -15,14 +15,18 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// Replies to reads, kept until a node reports that their key has changed. Thread-safe.
+/// Caches the replies to reads until a node reports that their key has changed. Thread-safe.
 ///
-/// - A read first makes sure that its key has an entry, and takes the entry's ticket. An invalidation removes the
-///   entry. So a reply that an invalidation has overtaken finds no entry with its ticket, and is not stored.
-/// - A reply is used only while the connection that brought it is known to be alive.
-/// - The client's own writes invalidate before they are sent and before they return, so it reads its writes.
+/// Three rules keep stale replies out:
+///
+/// - Before a read is sent, it creates an entry for its key if necessary, and remembers the entry's ticket. An
+///   invalidation removes the entry. If the invalidation arrives before the reply, the ticket does not match any
+///   entry, and the reply is not stored.
+/// - A cached reply is used only while the connection that delivered it is known to be alive.
+/// - The client's own writes invalidate their keys before they are sent and again before they return. So the client
+///   reads its own writes.
 final class NearCache {
-    /// Reads of one key whose reply changes only when the key does.
+    /// The cacheable commands: reads of one key whose reply changes only when the key changes.
     private static final Set<String> READS = Set.of(
             "GET",
             "GETRANGE",
@@ -54,12 +58,12 @@ final class NearCache {
 
     private static final Set<String> OF_ALL_KEYS = Set.of("FLUSHDB", "FLUSHALL", "SWAPDB");
     private static final int REPLIES_PER_KEY_MAX = 64;
-    /// Of the objects around a key or a reply.
+    /// The estimated memory overhead of the objects that hold one key or one reply.
     private static final int OVERHEAD_BYTES = 200;
 
     private record Stored(Reply reply, LongPredicate isTrustedAt, long storedNanos) {}
 
-    /// The replies for one key, by the words of their commands.
+    /// The cached replies for one key, indexed by the words of their commands.
     private record Entry(Object ticket, Map<List<String>, Stored> replies) {}
 
     private final boolean isOn;
@@ -104,8 +108,8 @@ final class NearCache {
                 : null;
     }
 
-    /// A request is about to be sent. Returns the ticket for [#after]; null if its reply is not to be stored. Nodes
-    /// do not track the keys of traced reads.
+    /// Called before a request is sent. Returns the ticket to pass to [#after], or null if the reply must not be
+    /// cached. Traced reads are not cached, because nodes do not track their keys.
     @Nullable
     Object before(Request request) {
         if (request.isRead() && request.session() == null && !request.isTraced() && covers(request.command())) {
@@ -116,9 +120,10 @@ final class NearCache {
         return null;
     }
 
-    /// A request has ended.
+    /// Called when a request has ended. Stores the reply of a read, and invalidates the keys of a write.
     ///
-    /// @param source whether the connection that has brought its reply is trusted at a time; null if there is none
+    /// @param source tests whether the connection that delivered the reply is trusted at a given time, or null if
+    ///     there is no such connection
     void after(Request request, @Nullable Object ticket, Outcome outcome, @Nullable LongPredicate source) {
         invalidateWritten(request);
         if (ticket == null || source == null || outcome.kind() != Outcome.Kind.ANSWERED) {
@@ -150,7 +155,7 @@ final class NearCache {
         }
     }
 
-    /// A node has sent an invalidation. The missing value stands for all keys.
+    /// Applies an invalidation from a node. A null reply invalidates all keys.
     void invalidate(Reply keys) {
         if (keys.isNull()) {
             clear();
@@ -170,7 +175,7 @@ final class NearCache {
         return words.stream().map(NearCache::textOf).toList();
     }
 
-    /// One character for each byte.
+    /// Converts each byte to one character, so that binary keys stay distinct.
     private static String textOf(byte[] bytes) {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }

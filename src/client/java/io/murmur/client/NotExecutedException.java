@@ -1,6 +1,6 @@
 package io.murmur.client;
 
-/// The call has not taken effect, and never will. It is safe to make it again.
+/// Thrown when a call has not taken effect and never will. It is safe to retry the call.
 public final class NotExecutedException extends MurmurException {
     private static final long serialVersionUID = 1;
 

@@ -4,7 +4,8 @@ import io.murmur.client.reply.Reply;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The call may have taken effect, or may still take effect. Making it again could apply it twice.
+/// Thrown when a call may have taken effect, or may still take effect. Making the same call again could apply it
+/// twice, so use [#retry] instead.
 public final class OutcomeUnknownException extends MurmurException {
     private static final long serialVersionUID = 1;
 
@@ -15,15 +16,16 @@ public final class OutcomeUnknownException extends MurmurException {
         this.retry = retry;
     }
 
-    /// Whether the write has an operation id, so that [#retry] is possible.
+    /// Returns whether the write has an operation id, which [#retry] requires.
     public boolean canRetry() {
         return retry != null;
     }
 
-    /// Sends the write again under its operation id, and waits for the reply. It takes effect once in total.
+    /// Sends the write again with the same operation id, and waits for the reply. The write takes effect only once
+    /// over all attempts.
     ///
-    /// This is possible for 30 minutes. For a transaction that has read keys, the missing value means that it was
-    /// not executed.
+    /// A retry is possible for 30 minutes. For a transaction that has read keys, the result [Reply#NULL] means that
+    /// the transaction was not executed.
     ///
     /// @throws OutcomeUnknownException if the outcome is still unknown
     /// @throws IllegalStateException if the write has no operation id

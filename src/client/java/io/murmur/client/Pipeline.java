@@ -12,13 +12,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/// Sends commands at once, except that each waits for the earlier ones on its keys. Thread-safe.
+/// Sends commands concurrently, except that each command waits for the earlier commands on its keys. Thread-safe.
 ///
-/// Commands that are in flight together can change places when one of them is retried, so waiting is the only way to
-/// keep their order.
+/// A retry can reorder commands that are in flight at the same time, so waiting is the only way to keep their order.
 final class Pipeline implements AsyncCommands {
     private final Caller caller;
-    /// For each key with a command that is open or unknown: whether all its commands end with known outcomes.
+    /// A future for each key whose last command is unfinished or has an unknown outcome. It completes with true if
+    /// all commands on the key have ended with a known outcome.
     private final Map<ByteBuffer, CompletableFuture<Boolean>> last = new HashMap<>();
 
     Pipeline(Caller caller) {
@@ -63,7 +63,7 @@ final class Pipeline implements AsyncCommands {
                         false);
             }
         };
-        // On another thread, because a long queue that fails at once would otherwise overflow the stack.
+        // Continue on another thread. Otherwise a long queue of commands that all fail would overflow the stack.
         CompletableFuture<Void> unused =
                 earlier.isDone() ? earlier.thenAccept(go) : earlier.thenAcceptAsync(go, caller::runCallback);
         return result;

@@ -7,9 +7,11 @@ import io.murmur.client.reply.Reply;
 import java.util.List;
 import java.util.Objects;
 
-/// Commands that never read older data than this session has read or written, even in a `passive` namespace.
+/// Commands that never read data older than what this session has already read or written, even in a `passive`
+/// namespace.
 ///
-/// Thread-safe, but it executes one command at a time. It uses no near cache, and holds no connection.
+/// A session is thread-safe, but executes one command at a time. It does not use the near cache, and does not hold a
+/// connection.
 public final class Session implements Commands {
     private final Caller caller;
     private volatile String token;
@@ -17,7 +19,8 @@ public final class Session implements Commands {
     Session(Caller caller, String token) {
         this.caller = caller;
         this.token = token;
-        // A node that refuses the token or the user would execute a write outside the session. This read fails instead.
+        // Validate the token and the user with a read. If a node rejected them, it would execute a write outside the
+        // session, whereas this read fails.
         Request check = requestOf(Command.of("PING"));
         caller.replyOf(check, caller.await(check, caller.deadline()));
     }
@@ -34,7 +37,8 @@ public final class Session implements Commands {
         return caller.replyOf(request, outcome);
     }
 
-    /// What the session has seen. Another program can [continue][MurmurClient#session(String)] with it.
+    /// Returns a token that records what the session has seen. Another program can use it to [continue the
+    /// session][MurmurClient#session(String)].
     public String token() {
         return token;
     }

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Reads settings from URLs and HOCON. No message repeats a URL, because it may hold a password.
+/// Parses settings from URLs and HOCON. Error messages never include the URL, because it may contain a password.
 final class SettingsText {
     private static final int DEFAULT_PORT = 7378;
     private static final int PORT_MAX = 65_535;
@@ -102,7 +102,7 @@ final class SettingsText {
         }
     }
 
-    /// The URL comes first, so that other keys override it.
+    /// Applies all keys of `config`. The key `url` is applied first, so that the other keys override it.
     static void applyConfig(Config config, ClientSettings.Builder builder) {
         config.root().keySet().stream()
                 .sorted(Comparator.comparing((String key) -> !key.equals("url"))
@@ -123,7 +123,8 @@ final class SettingsText {
         }
     }
 
-    /// HOCON would take a bare number as milliseconds, where most people mean seconds.
+    /// Reads a duration, and requires a unit. HOCON would read a bare number as milliseconds, but most people mean
+    /// seconds.
     private static Duration timeOf(Config config, String key) {
         if (config.getString(key).strip().matches("[0-9.]*[1-9][0-9.]*")) {
             throw new IllegalArgumentException(key + " needs a unit, as in 5s or 200ms");

@@ -1,13 +1,14 @@
 package io.murmur.client;
 
-/// Receives the messages of a [Subscription], one at a time and in order. It may block, and may use the client.
+/// Receives the messages of a [Subscription], one at a time and in order. Its methods may block, and may use the
+/// client.
 @FunctionalInterface
 public interface Subscriber {
-    /// A message has arrived.
+    /// Called for each message.
     void onMessage(Message message);
 
-    /// Messages may have been missed, because a connection was lost or this subscriber was too slow.
+    /// Called when messages may have been missed, because a connection was lost or this subscriber was too slow.
     ///
-    /// The subscription works again when this is called, so this is the place to read the current state from keys.
+    /// The subscription is active again by this time, so this is the place to reread the current state from keys.
     default void onGap() {}
 }

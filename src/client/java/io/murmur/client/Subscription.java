@@ -6,11 +6,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/// A subscription that moves to another node when its own fails. Thread-safe.
+/// A subscription to a channel or pattern. If its node fails, it moves to another node. Thread-safe.
 public final class Subscription implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Subscription.class.getName());
     private static final long QUEUED_BYTES_MAX = 32L << 20;
-    /// Of the objects around a queued message.
+    /// The estimated memory overhead of the objects that hold one queued message.
     private static final int OVERHEAD_BYTES = 300;
 
     private final Subscriber subscriber;
@@ -19,7 +19,7 @@ public final class Subscription implements AutoCloseable {
     private final AtomicLong queuedBytes = new AtomicLong();
     private final AtomicBoolean isGapQueued = new AtomicBoolean();
     private volatile boolean isClosed;
-    /// The last queued delivery. Used on the network thread.
+    /// The last queued delivery. Used only on the network thread.
     private CompletableFuture<?> last = CompletableFuture.completedFuture(true);
 
     Subscription(Subscriber subscriber, Executor threads, Consumer<Subscription> ending) {
@@ -42,7 +42,7 @@ public final class Subscription implements AutoCloseable {
         });
     }
 
-    /// A notice at the end of the queue also covers this gap.
+    /// Queues a call of [Subscriber#onGap], unless the queue already ends with such a call.
     void gap() {
         if (!isGapQueued.getAndSet(true)) {
             enqueue(() -> {

@@ -16,7 +16,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps each channel or pattern subscribed at one node, for all its [Subscription]s. Thread-safe.
+/// Manages the client's subscriptions. Each channel or pattern is subscribed once, on one node, and its messages are
+/// passed to all its [Subscription]s. Thread-safe.
 final class Subscriptions {
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -30,7 +31,7 @@ final class Subscriptions {
         private final List<Subscription> subscriptions = new ArrayList<>();
         /// The outcome of the first attempt.
         private final CompletableFuture<Outcome> first = new CompletableFuture<>();
-        /// Null while it is being subscribed.
+        /// The connection that has the subscription, or null while the request to subscribe is pending.
         private @Nullable Link link;
     }
 
@@ -43,7 +44,7 @@ final class Subscriptions {
         this.caller = caller;
     }
 
-    /// Returns when a node has confirmed it.
+    /// Subscribes to a channel or pattern, and waits until a node has confirmed the subscription.
     Subscription subscribe(String text, boolean isPattern, Subscriber subscriber) {
         Name name = new Name(text, isPattern);
         Subscription subscription = new Subscription(subscriber, threads, ended -> remove(name, ended));
@@ -106,7 +107,7 @@ final class Subscriptions {
         }
     }
 
-    /// Takes `message channel content` or `pmessage pattern channel content`.
+    /// Delivers a push message of the form `message channel content` or `pmessage pattern channel content`.
     synchronized void pushed(Link link, List<Reply> push) {
         Topic topic = topics.get(new Name(push.get(1).toString(), push.size() == 4));
         if (topic != null && link.equals(topic.link)) {

@@ -14,7 +14,8 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
-/// Creates the TLS engines of connections. Each checks that the certificate names its host.
+/// Creates the TLS engines for connections. Each engine verifies that the node's certificate names the host that the
+/// client connects to.
 final class Tls {
     private static final String CHECK_OF_NAMES = "HTTPS";
 

@@ -21,7 +21,7 @@ public final class Transaction {
     private final int lane;
     private final long deadlineNanos;
     private final List<Command> writes = new ArrayList<>();
-    /// The connection that watches the keys that were read; null if there is none.
+    /// The connection on which the keys that were read are watched, or null if no keys are watched.
     private @Nullable Link watchedAt;
     private byte @Nullable [] watchedKey;
     private boolean hasLostWatches;
@@ -56,12 +56,13 @@ public final class Transaction {
                 "the transaction", "the keys that it reads have changed in each of " + round + " runs", "CONFLICT");
     }
 
-    /// Returns the value of a key; null if it is missing. The transaction commits only if the key stays unchanged.
+    /// Returns the value of a key, or null if the key does not exist. The transaction commits only if the key stays
+    /// unchanged.
     public @Nullable String get(String key) {
         return read("GET", key).asText();
     }
 
-    /// Executes any command that reads keys. The transaction commits only if they stay unchanged.
+    /// Executes any command that reads keys. The transaction commits only if those keys stay unchanged.
     public Reply read(Object... words) {
         Command command = accept(words);
         if (command.effect() != Command.Effect.READS || command.keys().isEmpty() || command.mayBlock()) {
@@ -78,7 +79,7 @@ public final class Transaction {
         return caller.replyOf(reading, caller.await(reading, deadlineNanos));
     }
 
-    /// Adds any command to those that are executed together.
+    /// Adds any command to the commands that are executed at the commit.
     public void add(Object... words) {
         writes.add(accept(words));
     }
@@ -105,12 +106,12 @@ public final class Transaction {
         return Command.of(words).requireStateless();
     }
 
-    /// Returns the missing value if the body must run again.
+    /// Executes the collected writes, and returns their replies. Returns [Reply#NULL] if the body must run again.
     private Reply commit() {
         List<Command> commands = new ArrayList<>(writes);
         if (watchedKey != null
                 && commands.stream().allMatch(command -> command.keys().isEmpty())) {
-            // The operation id is stored with the keys of the commands, so there must be one.
+            // The node stores the operation id with the keys of the commands, so at least one command needs a key.
             commands.add(Command.of("EXISTS", watchedKey));
         }
         if (hasLostWatches || commands.isEmpty()) {
@@ -118,7 +119,7 @@ public final class Transaction {
         }
         Request request = new Request(commands, true, lane, watchedAt, null, false);
         Outcome outcome = caller.await(request, deadlineNanos);
-        // An EXEC that was answered has ended the watches.
+        // A successful EXEC has cleared the watches on its connection.
         boolean isClean = outcome.kind() == Outcome.Kind.ANSWERED && Objects.equals(outcome.link(), watchedAt);
         watchedAt = isClean ? null : watchedAt;
         return caller.replyOf(request, outcome);

@@ -1,4 +1,5 @@
-/// A client for Murmur that knows the cluster, and whose retries take effect once. Begin with `MurmurClient`.
+/// The Java client for Murmur. It routes each command to the best node, and retries writes so that they take effect
+/// at most once. Start with `MurmurClient`.
 @NullMarked
 package io.murmur.client;
 

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /// The reply to a command. Immutable.
 ///
-/// Each `as` method converts the reply, and throws an [IllegalStateException] if it has another form.
+/// Each `as` method converts the reply, and throws an [IllegalStateException] if the reply has an incompatible type.
 public final class Reply {
 
-    /// The forms of a reply.
+    /// The types of replies.
     public enum Type {
         /// A missing value.
         NULL,
@@ -21,20 +21,20 @@ public final class Reply {
         /// A string of bytes, a status such as `OK`, or a floating-point number.
         STRING,
 
-        /// A whole number, or a truth value as 1 or 0.
+        /// An integer, or a boolean as 1 or 0.
         INTEGER,
 
         /// An array or a set.
         LIST,
 
-        /// Names and values. As a list, they alternate.
+        /// A map of names to values. When it is read as a list, names and values alternate.
         MAP,
 
         /// The error of one command within a transaction. Other errors become exceptions.
         ERROR
     }
 
-    /// The missing value.
+    /// The null reply, which stands for a missing value.
     public static final Reply NULL = new Reply(Type.NULL, new byte[0], 0, List.of());
 
     private final Type type;
@@ -59,7 +59,7 @@ public final class Reply {
         return string(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /// Creates a whole number.
+    /// Creates an integer.
     public static Reply integer(long number) {
         return new Reply(Type.INTEGER, NULL.bytes, number, List.of());
     }
@@ -79,22 +79,22 @@ public final class Reply {
         return new Reply(Type.ERROR, message.getBytes(StandardCharsets.UTF_8), 0, List.of());
     }
 
-    /// Its form.
+    /// Returns the type of this reply.
     public Type type() {
         return type;
     }
 
-    /// Whether it is the missing value.
+    /// Returns whether this is the null reply.
     public boolean isNull() {
         return type == Type.NULL;
     }
 
-    /// The first word of an error, such as `WRONGTYPE`; empty if this is no error.
+    /// Returns the first word of an error, such as `WRONGTYPE`, or an empty string if this reply is not an error.
     public String errorCode() {
         return type == Type.ERROR ? toString().split(" ", 2)[0] : "";
     }
 
-    /// A string or a number as text, in UTF-8; null for the missing value.
+    /// Returns a string (decoded as UTF-8) or a number as text. Returns null for the null reply.
     public @Nullable String asText() {
         if (type == Type.NULL) {
             return null;
@@ -103,7 +103,7 @@ public final class Reply {
         return toString();
     }
 
-    /// A copy of the bytes of a string; null for the missing value.
+    /// Returns a copy of the bytes of a string, or null for the null reply.
     public byte @Nullable [] asBytes() {
         if (type == Type.NULL) {
             return null;
@@ -112,25 +112,25 @@ public final class Reply {
         return bytes.clone();
     }
 
-    /// A whole number, or a string that holds one.
+    /// Returns the value of an integer, or of a string that contains an integer.
     public long asLong() {
         require(type == Type.INTEGER || (type == Type.STRING && toString().matches("-?[0-9]+")), "whole number");
         return type == Type.INTEGER ? number : Long.parseLong(toString());
     }
 
-    /// A number, such as the score of a member.
+    /// Returns the value as a floating-point number, such as the score of a sorted set member.
     public double asDouble() {
         require(type == Type.INTEGER || type == Type.STRING, "number");
         return Double.parseDouble(toString().replace("inf", "Infinity").replace("nan", "NaN"));
     }
 
-    /// The elements of a list or a map; none for the missing value.
+    /// Returns the elements of a list or a map. Returns an empty list for the null reply.
     public List<Reply> asList() {
         require(type == Type.LIST || type == Type.MAP || type == Type.NULL, "list");
         return elements;
     }
 
-    /// The values of a map by their names, in the order of the reply.
+    /// Returns the entries of a map, in the order of the reply.
     public Map<String, Reply> asMap() {
         require(type == Type.MAP || type == Type.NULL || (type == Type.LIST && elements.size() % 2 == 0), "map");
         Map<String, Reply> map = new LinkedHashMap<>();
@@ -140,12 +140,12 @@ public final class Reply {
         return map;
     }
 
-    /// The value with a name in a map; the missing value if there is none.
+    /// Returns the value for a name in a map, or the null reply if the map has no such name.
     public Reply get(String name) {
         return asMap().getOrDefault(name, NULL);
     }
 
-    /// About how many bytes of memory it takes.
+    /// Returns the approximate memory size of this reply in bytes.
     public long weight() {
         long weight = 48L + bytes.length;
         for (Reply element : elements) {
@@ -156,8 +156,8 @@ public final class Reply {
 
     private void require(boolean fits, String wanted) {
         if (!fits) {
-            throw new IllegalStateException("the reply is no " + wanted + ", but "
-                    + (type == Type.ERROR ? "the error " + this : "of type " + type));
+            throw new IllegalStateException("expected a " + wanted + " reply, but got "
+                    + (type == Type.ERROR ? "the error " + this : "a reply of type " + type));
         }
     }
 

@@ -1,4 +1,4 @@
-/// The replies of the server, as values.
+/// The server's replies as immutable values.
 @NullMarked
 package io.murmur.client.reply;
 

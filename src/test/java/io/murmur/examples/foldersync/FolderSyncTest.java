@@ -247,7 +247,7 @@ final class FolderSyncTest {
         assertFalse(Files.exists(outside));
 
         a.db.set("passive:hostile:catalog", "{\"seen\":{},\"versions\":[{}]}");
-        assertTrue(a.round().startsWith("Cannot synchronise: the stored value is no "));
+        assertTrue(a.round().startsWith("Cannot synchronise: the stored value is not a valid "));
     }
 
     @Test

@@ -23,27 +23,32 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
-/// One connection to a node. Used on the event loop, except for [#isTrustedAt].
+/// One connection to a node. Used only on the event loop, except for [#isTrustedAt].
 ///
-/// - Opening -> Open: the handshake has succeeded. Attempts wait until then, so they are certainly unsent if it fails.
-/// - Opening, Open -> Closed: for any reason. All its attempts are reported as lost. It is never opened again.
+/// Its state transitions are:
+///
+/// - Opening -> Open: the handshake has succeeded. Attempts are queued until then, so they are known to be unsent if
+///   the handshake fails.
+/// - Opening or Open -> Closed: this can happen for any reason. All attempts on the connection are reported as lost.
+///   A closed connection is never reopened.
 public final class Connection {
-    /// How the reason for a failed TLS handshake begins.
+    /// The prefix of the failure reason when a TLS handshake fails.
     public static final String TLS_REFUSED = "the TLS handshake has failed: ";
 
     /// A connection without traffic sends a `PING` after this time.
     private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /// The near cache uses replies only while their connection was heard within this time.
+    /// The near cache uses a connection's replies only if the connection has received data within this time.
     private static final long TRUST_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
-    /// A connection is broken if a `PING` takes this long. The dispatcher watches the commands of calls.
+    /// The connection counts as broken if its own `PING` takes this long. The dispatcher checks the timeouts of all
+    /// other commands.
     private static final long PING_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
     private static final Command PING = Command.of("PING");
     private static final Command TRACKING = Command.of("CLIENT", "TRACKING", "ON");
 
-    /// Receives what happens on a connection.
+    /// Receives the events of a connection.
     interface Listener {
         void answered(Connection connection, Attempt attempt, List<Reply> replies);
 
@@ -51,15 +56,15 @@ public final class Connection {
 
         void pushed(Connection connection, List<Reply> message);
 
-        /// It has commands to send, so [Connection#flush] must be called soon.
+        /// Called when the connection has buffered commands, so [Connection#flush] must be called soon.
         void written(Connection connection);
 
         void closed(Connection connection);
     }
 
-    /// Commands that wait for their replies.
+    /// A group of commands that wait for their replies.
     ///
-    /// @param attempt null for those of the connection itself
+    /// @param attempt the attempt that sent the commands, or null for the connection's own handshake or `PING`
     private record Pending(@Nullable Attempt attempt, int count, List<Reply> replies) {}
 
     private final Link link;
@@ -94,7 +99,8 @@ public final class Connection {
         return link;
     }
 
-    /// Whether the node would have reported a change of a key that was read here, up to a moment ago. Thread-safe.
+    /// Returns whether replies from this connection may be served from the near cache. That requires that the
+    /// connection tracks keys and was alive a moment ago, so that invalidations would have arrived. Thread-safe.
     public boolean isTrustedAt(long nowNanos) {
         return isTracking && !isClosed && nowNanos - heardNanos < TRUST_NANOS;
     }
@@ -103,7 +109,7 @@ public final class Connection {
         return isOpen && !isClosed;
     }
 
-    /// The socket has been created.
+    /// Attaches the newly created socket to this connection.
     void attach(Channel created) {
         channel = created;
         created.pipeline().addLast(new Handler());
@@ -145,7 +151,7 @@ public final class Connection {
         return out.writeByte('\r').writeByte('\n');
     }
 
-    /// Sends all that was written since the last call, with one system call.
+    /// Sends all buffered commands with one system call.
     void flush() {
         ByteBuf out = unflushed;
         unflushed = null;
@@ -154,7 +160,8 @@ public final class Connection {
         }
     }
 
-    /// Checks a connection that is silent. It may be broken, although other connections to its node work.
+    /// Pings an idle connection, and closes it if the handshake or the `PING` times out. One connection can be
+    /// broken while other connections to the same node work.
     void tick(long nowNanos) {
         Pending first = pending.peek();
         if (!isOpen) {
@@ -171,7 +178,7 @@ public final class Connection {
         }
     }
 
-    /// For how long no attempt has used it.
+    /// Returns the time since an attempt was last sent on this connection, or 0 if an attempt is in flight.
     long unusedNanos(long nowNanos) {
         return waiting.isEmpty() && pending.stream().allMatch(one -> one.attempt() == null) ? nowNanos - usedNanos : 0;
     }
@@ -201,7 +208,7 @@ public final class Connection {
     }
 
     private void receive(ReplyDecoder.Decoded decoded) {
-        // The reply to a subscription is a push, too.
+        // The confirmation of a subscription arrives as a push message, but is handled as a reply.
         if (decoded.isPush() && !isConfirmation(decoded.reply().asList())) {
             listener.pushed(this, decoded.reply().asList());
             return;
@@ -233,7 +240,8 @@ public final class Connection {
         return !push.isEmpty() && push.get(0).toString().endsWith("subscribe");
     }
 
-    /// If the node refuses tracking, the connection works without it, and nothing that it reads is cached.
+    /// Completes the handshake, and sends the queued attempts. If the node has rejected tracking, the connection
+    /// still works, but its replies are not cached.
     private void opened(Reply last) {
         isOpen = true;
         isTracking = asksTracking && last.type() != Reply.Type.ERROR;
@@ -254,7 +262,8 @@ public final class Connection {
 
         @Override
         protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-            // A reply vouches only for the pushes before it, so the time counts after they were handled.
+            // Update the time only after decoding, so that the near cache first applies all invalidations in this
+            // data.
             long nowNanos = System.nanoTime();
             for (ReplyDecoder.Decoded next = decoder.next(in); next != null && !isClosed; next = decoder.next(in)) {
                 receive(next);

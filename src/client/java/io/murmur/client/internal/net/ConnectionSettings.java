@@ -7,10 +7,10 @@ import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
-/// How connections are opened.
+/// The settings for opening connections.
 ///
-/// @param handshake the commands that precede all others; each must succeed
-/// @param tracks whether shared lanes ask for invalidations
-/// @param tls creates the engine for a node; null without TLS
+/// @param handshake the commands that are sent first on each connection, all of which must succeed
+/// @param tracks whether shared connections request invalidations for the near cache
+/// @param tls creates the TLS engine for a node, or null if TLS is off
 public record ConnectionSettings(
         List<Command> handshake, boolean tracks, @Nullable Function<Address, SSLEngine> tls, int connectMillis) {}

@@ -18,13 +18,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/// Opens sockets. It resolves the name of a node each time, since a restarted node may have another address.
+/// Opens sockets. It resolves a node's host name for every connection, because a restarted node may have a new IP
+/// address.
 final class Connector {
 
     private final EventLoop loop;
     private final ConnectionSettings settings;
 
-    /// The name service blocks, so it is asked on other threads.
+    /// The threads for DNS lookups, which block and so must not run on the event loop.
     private final ExecutorService lookups =
             Executors.newCachedThreadPool(new DefaultThreadFactory("murmur-client-lookup", true));
 
@@ -33,14 +34,14 @@ final class Connector {
         this.settings = settings;
     }
 
-    /// Returns at once. The connection is closed if this fails.
+    /// Starts to open a socket for the connection, without waiting. Closes the connection if that fails.
     void open(Connection connection) {
         Address address = connection.link().address();
         CompletableFuture<?> unused = CompletableFuture.supplyAsync(() -> resolve(address.host()), lookups)
                 .thenAcceptAsync(found -> connect(connection, found), loop);
     }
 
-    /// One of its addresses, chosen at random; null if the name is unknown.
+    /// Returns one of the host's IP addresses at random, or null if the name cannot be resolved.
     private static @Nullable InetAddress resolve(String host) {
         try {
             InetAddress[] all = InetAddress.getAllByName(host);

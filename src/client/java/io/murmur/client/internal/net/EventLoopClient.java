@@ -29,23 +29,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/// Runs a [Dispatcher] over sockets, on one thread. Thread-safe.
+/// Connects the [Dispatcher] to real sockets and timers, and runs it on one Netty event loop thread. Application
+/// threads submit their calls through a queue. Thread-safe.
 public final class EventLoopClient {
 
     private static final long BUSY_TICK_MILLIS = 10;
     private static final int IDLE_TICKS = 5;
     private static final long UNUSED_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
 
-    /// So many calls are taken at a time. Then the sockets have their turn.
+    /// The maximum number of submitted calls that are dispatched before the event loop serves the sockets again.
     private static final int BATCH_MAX = 1_024;
 
-    /// What nodes send by themselves. Called on the event loop.
+    /// Receives the messages that nodes push without a request. Called on the event loop.
     public interface Pushes {
 
-        /// A message has arrived. Its first element says what it is.
+        /// Called for each push message. The first element of the message is its type.
         void pushed(Link link, List<Reply> message);
 
-        /// A connection has ended, so later messages are missed.
+        /// Called when a connection has closed, so that its later push messages are missed.
         void closed(Link link);
     }
 
@@ -66,7 +67,7 @@ public final class EventLoopClient {
     private @Nullable Connection answering;
     private int ticks;
 
-    /// Begins to contact the seeds.
+    /// Starts the event loop, which begins to contact the seeds.
     public EventLoopClient(RoutingSettings routing, ConnectionSettings settings, Pushes pushes) {
         this.settings = settings;
         this.pushes = pushes;
@@ -77,12 +78,12 @@ public final class EventLoopClient {
                 loop.scheduleWithFixedDelay(() -> loop.execute(this::tick), 0, BUSY_TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /// Completes when a node has described the cluster.
+    /// Returns a future that completes when the first node has returned the cluster's topology.
     public CompletableFuture<Topology> firstTopology() {
         return first;
     }
 
-    /// The latest topology. There must be one.
+    /// Returns the latest topology. Must not be called before [#firstTopology] has completed.
     public Topology topology() {
         return Objects.requireNonNull(topology);
     }
@@ -91,17 +92,19 @@ public final class EventLoopClient {
         return isClosed;
     }
 
-    /// Why the last attempt to reach a node has failed.
+    /// Returns the reason why the last attempt to reach a node failed.
     public String trouble() {
         return trouble;
     }
 
-    /// The connection whose reply is being handled; null outside the completion of such a call.
+    /// Returns the connection whose reply is being handled. Returns null unless it is called from the completion of
+    /// the call that got this reply.
     public @Nullable Connection answering() {
         return loop.inEventLoop() ? answering : null;
     }
 
-    /// Hands a call to the dispatcher. Its completion runs on the event loop, or here if the client is closed.
+    /// Passes a call to the dispatcher. The call's completion runs on the event loop, or on the calling thread if
+    /// the client is closed.
     public void submit(Call call) {
         submitted.add(call);
         if (isClosed) {
@@ -120,7 +123,7 @@ public final class EventLoopClient {
         }
     }
 
-    /// The same after a delay.
+    /// Runs a short task on the event loop after a delay, unless the client is closed.
     public void schedule(Runnable task, long delayNanos) {
         try {
             Future<?> unused = loop.schedule(task, delayNanos, TimeUnit.NANOSECONDS);
@@ -137,7 +140,7 @@ public final class EventLoopClient {
         });
     }
 
-    /// Ends a call now, unless it has ended.
+    /// Ends a call immediately, unless it has already ended.
     public void cancel(Call call, String reason) {
         execute(() -> {
             if (submitted.remove(call)) {
@@ -199,7 +202,7 @@ public final class EventLoopClient {
         connector.close();
     }
 
-    /// The connections, between the dispatcher and Netty.
+    /// Holds all connections, and passes attempts and replies between the dispatcher and Netty.
     private final class Sockets implements Transport, Connection.Listener {
 
         private final Map<Link, Connection> all = new HashMap<>();
@@ -269,7 +272,8 @@ public final class EventLoopClient {
             answering = null;
         }
 
-        /// The dispatcher may be the one that has closed the connection, so it is told later.
+        /// Notifies the dispatcher in a later task, because the dispatcher itself may be closing the connection
+        /// right now.
         @Override
         public void lost(Attempt attempt, boolean wasSent, String reason) {
             execute(() -> dispatcher.lost(attempt, wasSent, reason, System.nanoTime()));

@@ -11,17 +11,17 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Decodes RESP3 from bytes that arrive in any pieces. Not thread-safe.
+/// Decodes RESP3 incrementally, from bytes that may be split at any position. Not thread-safe.
 final class ReplyDecoder {
 
-    /// A reply, or a message that the server has sent by itself.
+    /// A reply to a command, or a push message that the server sent without a request.
     record Decoded(Reply reply, boolean isPush) {}
 
     private static final int LINE_BYTES_MAX = 1 << 20;
     private static final int STRING_BYTES_MAX = (512 << 20) + 1024;
     private static final int DEPTH_MAX = 32;
 
-    /// The format of a verbatim string, such as `txt:`.
+    /// The length of the format prefix of a verbatim string, such as `txt:`.
     private static final int FORMAT_BYTES = 4;
 
     /// An aggregate whose elements have not all arrived.
@@ -29,9 +29,10 @@ final class ReplyDecoder {
 
     private final Deque<Open> open = new ArrayDeque<>();
 
-    /// Consumes complete elements. Returns null if more bytes are needed.
+    /// Consumes all complete elements up to the end of the next reply, and returns that reply. Returns null if more
+    /// bytes are needed.
     ///
-    /// @throws DecoderException if the bytes are not RESP
+    /// @throws DecoderException if the bytes are not valid RESP
     @Nullable
     Decoded next(ByteBuf in) {
         while (in.isReadable()) {
@@ -56,7 +57,8 @@ final class ReplyDecoder {
         return null;
     }
 
-    /// Returns null if it has opened an aggregate, or has moved back because a string is incomplete.
+    /// Decodes one element. Returns null if the element starts an aggregate. Also returns null, and rewinds the
+    /// buffer, if the element is an incomplete string.
     private @Nullable Reply element(byte type, ByteBuf in, int from, int to) {
         return switch (type) {
             case '+', ',', '(' -> Reply.string(ByteBufUtil.getBytes(in, from, to - from));

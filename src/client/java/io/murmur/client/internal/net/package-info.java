@@ -1,4 +1,5 @@
-/// The sockets of the client, on one thread of Netty. It is not part of the public API. Entry: [EventLoopClient].
+/// The client's sockets, which run on one Netty thread. This package is not part of the public API. Start reading at
+/// [EventLoopClient].
 @NullMarked
 package io.murmur.client.internal.net;
 

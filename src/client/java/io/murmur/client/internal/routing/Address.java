@@ -1,8 +1,8 @@
 package io.murmur.client.internal.routing;
 
-/// The plain Redis port of a node.
+/// The address of a node's plain Redis port, on which the node serves all keys.
 ///
-/// @param host a name or an address, not resolved
+/// @param host an IP address or an unresolved host name
 public record Address(String host, int port) {
 
     @Override

@@ -3,7 +3,8 @@ package io.murmur.client.internal.routing;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Commands that are sent together over one connection.
+/// One attempt to execute a [Call] or a health check. It consists of commands that are sent together on one
+/// connection.
 public final class Attempt {
 
     private final Link link;
@@ -11,10 +12,10 @@ public final class Attempt {
     private final boolean needsOpenConnection;
     final long sentNanos;
 
-    /// When it was sent, or when the attempt before it on its connection ended.
+    /// The time at which this attempt was sent, or at which the previous attempt on its connection ended.
     long waitingSinceNanos;
 
-    /// Null for a check of the client's own.
+    /// The call that this attempt belongs to, or null for a health check of the [Monitor].
     final @Nullable Call call;
 
     Attempt(Link link, List<List<byte[]>> commands, boolean needsOpenConnection, @Nullable Call call, long sentNanos) {
@@ -30,12 +31,13 @@ public final class Attempt {
         return link;
     }
 
-    /// The words of each command. Each gets one reply.
+    /// Returns the words of each command. Each command gets one reply.
     public List<List<byte[]>> commands() {
         return commands;
     }
 
-    /// Whether it relies on what was sent earlier, so that a new connection would not do.
+    /// Returns whether this attempt depends on earlier commands on its connection, such as `WATCH`. It must then
+    /// not be sent on a new connection.
     public boolean needsOpenConnection() {
         return needsOpenConnection;
     }

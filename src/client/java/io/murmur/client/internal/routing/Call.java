@@ -6,31 +6,33 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A request on its way through the [Dispatcher], which alone changes it.
+/// The state of one request while the [Dispatcher] executes it. Only the dispatcher changes this state.
 ///
-/// - Waiting -> Sent: its pause is over, and a node is up.
-/// - Sent -> Waiting: the attempt was refused for now, or it was lost and may be repeated.
-/// - Waiting, Sent -> Ended: it has a final reply, may not be repeated, or has reached its deadline.
+/// The state transitions are:
+///
+/// - Waiting -> Sent: the backoff pause is over, and a node is up.
+/// - Sent -> Waiting: the attempt got a temporary error, or it was lost and can be retried.
+/// - Waiting or Sent -> Ended: the call has a final reply, cannot be retried, or has reached its deadline.
 public final class Call {
 
     private final Request request;
     final long deadlineNanos;
     final Consumer<Outcome> completion;
 
-    /// Null until it is first sent.
+    /// The operation id of the call, or null before the first attempt.
     @Nullable
     Identity identity;
 
     /// Whether an attempt without a final reply may have been executed, or may still be.
     boolean mayHaveRun;
 
-    /// The attempts without an end. Only a read can have two.
+    /// The attempts that are in flight. Only a hedged read can have two.
     final List<Attempt> open = new ArrayList<>(1);
 
-    /// The nodes that it has tried since its last pause.
+    /// The nodes that this call has tried since its last backoff pause.
     final List<Address> tried = new ArrayList<>(1);
 
-    /// Whether it has taken over the identity of an earlier call.
+    /// Whether this call retries an earlier call, and reuses its identity.
     boolean isContinued;
 
     int attempts;
@@ -46,16 +48,16 @@ public final class Call {
     Reply lastError = Reply.NULL;
     String lastTrouble = "";
 
-    /// Creates a call that waits.
+    /// Creates a call in the state Waiting.
     ///
-    /// @param completion is called exactly once, and must not call the dispatcher
+    /// @param completion receives the outcome exactly once, and must not call the dispatcher
     public Call(Request request, long deadlineNanos, Consumer<Outcome> completion) {
         this.request = request;
         this.deadlineNanos = deadlineNanos;
         this.completion = completion;
     }
 
-    /// Makes this call the continuation of one whose outcome was unknown.
+    /// Makes this call a retry of an earlier call whose outcome was unknown.
     public Call continuing(Identity earlier) {
         identity = earlier;
         mayHaveRun = true;
@@ -77,19 +79,20 @@ public final class Call {
         return identity == null ? Identity.NONE : identity;
     }
 
-    /// Whether another node could take over an attempt that is slow. Commands without keys may be slow by nature.
+    /// Returns whether a slow attempt can be retried on another node. This excludes commands without keys, which
+    /// may be slow by nature.
     boolean canFailOver() {
         return request.isRead()
                 ? !request.keys().isEmpty() && !request.command().mayBlock()
                 : identity().kind() != Identity.Kind.NONE;
     }
 
-    /// Whether it must be sent on the connection that has its watches.
+    /// Returns whether this call must be sent on the connection that watches its keys.
     boolean isPinned() {
         return request.watchedAt() != null && !mayHaveRun;
     }
 
-    /// Whether it only asks what has become of a transaction whose watches are gone.
+    /// Returns whether this call only asks for the outcome of a transaction whose watches are lost.
     boolean isSettling() {
         return request.watchedAt() != null && mayHaveRun;
     }

@@ -8,22 +8,24 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A command, with what the client must know to route and retry it. Immutable; nobody changes its arrays.
+/// A command, with the facts that the client needs to route and retry it. Immutable, so callers must not modify the
+/// arrays that it returns.
 public final class Command {
 
-    /// What a command does.
+    /// The effect of a command on the data, which decides whether it can be retried.
     public enum Effect {
-        /// It changes nothing, so it can be repeated at will.
+        /// The command changes nothing, so it can always be retried.
         READS,
 
-        /// It changes something, and its error means that it has not.
+        /// The command changes data. If it fails with an error, it has changed nothing.
         WRITES,
 
-        /// It may have changed something even if it fails.
+        /// The command runs a script, which may have changed data even if it fails.
         SCRIPT
     }
 
-    /// These change the state of a connection, which all calls share.
+    /// The commands that change the state of a connection. Applications must not send them, because calls share
+    /// connections.
     private static final Set<String> OF_CONNECTIONS = Set.of(
             "AUTH",
             "HELLO",
@@ -64,10 +66,10 @@ public final class Command {
         this.keys = facts.keysIn(inner);
     }
 
-    /// Parses a command.
+    /// Creates a command from its name and arguments.
     ///
-    /// @param words each is a string, a byte array or a number
-    /// @throws IllegalArgumentException for any other word
+    /// @param words the command's name and arguments, each a string, a byte array or a number
+    /// @throws IllegalArgumentException if a word has any other type
     public static Command of(Object... words) {
         if (words.length == 0) {
             throw new IllegalArgumentException("a command needs a name");
@@ -79,7 +81,7 @@ public final class Command {
         return new Command(all);
     }
 
-    /// Arrays are copied, because a retry may send them long after the call has returned.
+    /// Converts a word to bytes. An array is copied, because a retry may send it long after the call has returned.
     private static byte[] bytesOf(@Nullable Object word) {
         if (word instanceof byte[] bytes) {
             return bytes.clone();
@@ -100,14 +102,14 @@ public final class Command {
         return new String(word, StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT);
     }
 
-    /// The same command within `KV.FENCE`.
+    /// Returns this command wrapped in `KV.FENCE` with the given fencing token.
     public Command fenced(long token) {
         List<byte[]> all = new ArrayList<>(List.of(bytes("KV.FENCE"), bytes(Long.toString(token))));
         all.addAll(words);
         return new Command(all);
     }
 
-    /// Refuses a command that would change a shared connection.
+    /// Returns this command, or throws if it would change the state of a shared connection.
     public Command requireStateless() {
         if (OF_CONNECTIONS.contains(name())) {
             throw new IllegalArgumentException(
@@ -117,7 +119,8 @@ public final class Command {
         return this;
     }
 
-    /// In capitals, with the name of a subcommand. For `KV.FENCE`, it is that of the inner command.
+    /// Returns the name in upper case, including any subcommand. For `KV.FENCE`, it returns the name of the wrapped
+    /// command.
     public String name() {
         return facts.name();
     }
@@ -134,12 +137,12 @@ public final class Command {
         return isFenced;
     }
 
-    /// A fenced read writes, because it raises the fence.
+    /// Returns the effect of this command. A fenced read counts as a write, because it raises the key's fence.
     public Effect effect() {
         return isFenced && facts.effect() == Effect.READS ? Effect.WRITES : facts.effect();
     }
 
-    /// Whether it may wait for other clients. A fenced command never does.
+    /// Returns whether this command may block until another client acts. A fenced command never blocks.
     public boolean mayBlock() {
         return !isFenced && facts.mayBlock(words);
     }

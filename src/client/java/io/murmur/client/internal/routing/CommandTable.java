@@ -21,10 +21,11 @@ final class CommandTable {
             Pattern.compile("(?:(\\d+) (-?\\d+) (\\d+))? ?(?:(counted|declared|streams|store) (\\d+))?.*");
     private static final Map<String, Facts> BY_NAME = read();
 
-    /// One row of the table.
+    /// The flags and key positions of one command.
     ///
-    /// @param last negative positions count from the end
-    /// @param rule how further keys are found from `ruleAt` on; null if there are none
+    /// @param last the position of the last key. A negative position counts from the end
+    /// @param rule the rule that finds further keys, starting at position `ruleAt`, or null if there are no further
+    ///     keys
     record Facts(
             String name,
             Command.Effect effect,
@@ -35,7 +36,8 @@ final class CommandTable {
             @Nullable String rule,
             int ruleAt) {
 
-        /// The server reports a malformed command, so this finds what it can.
+        /// Returns the keys among the words. For a malformed command it returns the keys that it can find, and
+        /// leaves the error to the server.
         List<byte[]> keysIn(List<byte[]> words) {
             List<byte[]> keys = new ArrayList<>(1);
             int to = last >= 0 ? Math.min(last, words.size() - 1) : words.size() + last;
@@ -86,7 +88,8 @@ final class CommandTable {
 
     private CommandTable() {}
 
-    /// A command that the table lacks is taken to be a write without keys, so it is never repeated.
+    /// Looks up a command. An unknown command is treated as a write without keys, so it is never retried once it
+    /// may have been executed.
     static Facts factsOf(List<byte[]> words) {
         String name = Command.upper(words.get(0));
         Facts facts = BY_NAME.get(name);
@@ -114,7 +117,7 @@ final class CommandTable {
         if (!keys.matches()) {
             throw new IllegalStateException("the keys of " + fields[0] + " are " + fields[3]);
         }
-        // The names of shard channels stand where keys do.
+        // The table lists shard channels at key positions, but they are not keys.
         boolean hasKeys = !fields[4].equals("pubsub");
         return new Facts(
                 fields[0],

@@ -10,19 +10,23 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Sends each call to a node, and repeats it until it has a final reply or its deadline has passed. Not thread-safe.
+/// Sends each call to a node, and retries it until it has a final reply or its deadline has passed. This is the core
+/// of the client: a state machine that the event loop drives, and that sends through a [Transport]. Not thread-safe.
 ///
-/// - A write is repeated after an unknown outcome only under its [Identity], so it takes effect at most once.
+/// It guarantees the following:
+///
+/// - After an unknown outcome, a write is retried only with its [Identity], so it takes effect at most once.
 /// - A call ends as not executed only if no attempt can have taken effect.
-/// - A write has one attempt in flight at a time. For a leaderless write, that includes the calls that continue it.
-/// - Every call ends, if [#tick] is called.
+/// - A write has one attempt in flight at a time. For a leaderless write, this includes later calls that retry it.
+/// - Every call ends, as long as [#tick] is called.
 public final class Dispatcher {
 
     private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(20);
     private static final int DOUBLINGS_MAX = 4;
     private static final long AVOID_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /// A leaderless write stays unknown while replicas that may have it are down, which can last.
+    /// The number of `UNKNOWN` replies after which a leaderless write is abandoned. Its outcome stays unknown while
+    /// replicas that may have it are down, which can take a long time.
     private static final int LEADERLESS_UNKNOWN_MAX = 3;
 
     private final Transport transport;
@@ -38,8 +42,8 @@ public final class Dispatcher {
 
     /// Creates a dispatcher. The first [#tick] contacts the seeds.
     ///
-    /// @param random makes the operation ids, so it must differ between clients
-    /// @param wallMillis the time of day, which is part of the ids of leaderless writes
+    /// @param random generates the operation ids, so its sequence must differ between clients
+    /// @param wallMillis the wall clock, whose time is part of the ids of leaderless writes
     public Dispatcher(
             RoutingSettings settings,
             Transport transport,
@@ -56,17 +60,17 @@ public final class Dispatcher {
         this.hedging = new Hedging(settings.hedgeNanos());
     }
 
-    /// Null until a node has told it.
+    /// Returns the latest topology, or null if no node has returned one yet.
     public @Nullable Topology topology() {
         return monitor.topology();
     }
 
-    /// Why the last attempt to reach a node has failed.
+    /// Returns the reason why the last attempt to reach a node failed.
     public String trouble() {
         return monitor.trouble();
     }
 
-    /// Whether calls may go to this address.
+    /// Returns whether calls may be sent to this address.
     public boolean uses(Address address) {
         return monitor.peer(address) != null;
     }
@@ -82,7 +86,7 @@ public final class Dispatcher {
         advance(call, nowNanos);
     }
 
-    /// Time has passed. While there are calls, this should happen about every 10 ms.
+    /// Runs health checks, retries and timeouts. While there are calls, it should be called about every 10 ms.
     public void tick(long nowNanos) {
         monitor.tick(nowNanos);
         for (Call call : List.copyOf(calls)) {
@@ -99,8 +103,11 @@ public final class Dispatcher {
         }
     }
 
-    /// A node may answer checks although one of its connections is broken, or although it is cut off from the other
-    /// nodes. A call that can fail over keeps half of its remaining time for that.
+    /// Returns whether the oldest attempt on a connection has waited so long that the connection should be closed.
+    ///
+    /// A node can pass health checks while one of its connections is broken, or while it is cut off from the other
+    /// nodes. So a call that can fail over waits for only half of its remaining time, and keeps the rest for
+    /// another node.
     private boolean isStuck(Attempt first, long waitedNanos) {
         Call call = Objects.requireNonNull(first.call);
         return call.canFailOver()
@@ -123,7 +130,7 @@ public final class Dispatcher {
         }
     }
 
-    /// Returns false if there is no node to try now.
+    /// Sends the next attempt of a call. Returns false if no attempt can be sent right now.
     private boolean attempt(Call call, long nowNanos) {
         Topology topology = monitor.topology();
         if (topology == null || wouldOverlap(call)) {
@@ -146,14 +153,15 @@ public final class Dispatcher {
         return true;
     }
 
-    /// If two attempts of a leaderless write overlap, the late one can become a sibling of a newer value.
+    /// Returns whether an earlier attempt of the same leaderless write is still in flight. If two attempts
+    /// overlapped, the later one could become a sibling of a newer value.
     private boolean wouldOverlap(Call call) {
         return call.isContinued
                 && call.identity().kind() == Identity.Kind.LEADERLESS
                 && openAttempts.hasOneWith(call.identity());
     }
 
-    /// An attempt has got a reply to each of its commands.
+    /// Handles the replies to an attempt, one for each of its commands.
     public void answered(Attempt attempt, List<Reply> replies, long nowNanos) {
         monitor.answered(attempt, replies.get(0), nowNanos);
         openAttempts.remove(attempt, nowNanos);
@@ -177,7 +185,9 @@ public final class Dispatcher {
         end(call, Outcome.Kind.ANSWERED, answer, "");
     }
 
-    /// @param isAborted whether the node has refused a command of a transaction before it looked for earlier
+    /// Handles an error reply by retrying or ending the call.
+    ///
+    /// @param isAborted whether the node rejected a command of the transaction before it checked for earlier
     ///     attempts
     private void refused(Call call, Attempt attempt, Reply error, boolean isAborted, long nowNanos) {
         String code = error.errorCode();
@@ -191,7 +201,7 @@ public final class Dispatcher {
                 !call.request().isTransaction() && call.request().command().effect() == Command.Effect.SCRIPT;
         boolean hasRun = isScript && Errors.isFromScript(error);
         if (!hasRun && (code.equals(Errors.UNKNOWN) || Errors.TEMPORARY.contains(code))) {
-            // A locked key says nothing about the node.
+            // TRYAGAIN can mean that a key is locked, which is no reason to avoid the node.
             if (!code.equals("TRYAGAIN")) {
                 avoid(attempt, nowNanos);
             }
@@ -223,9 +233,9 @@ public final class Dispatcher {
         }
     }
 
-    /// The connection of an attempt has ended, or could not be opened.
+    /// Handles an attempt whose connection has closed or could not be opened.
     ///
-    /// @param wasSent false if the node certainly has not received it
+    /// @param wasSent false if the node has certainly not received the attempt
     public void lost(Attempt attempt, boolean wasSent, String reason, long nowNanos) {
         monitor.lost(attempt, reason, nowNanos);
         openAttempts.remove(attempt, nowNanos);
@@ -241,7 +251,7 @@ public final class Dispatcher {
         call.mayHaveRun |= mayHaveRun && !call.request().isRead();
         Identity.Kind kind = call.identity().kind();
         if (call.isPinned()) {
-            // The watches are gone, which to the caller is the same as a changed key.
+            // The watches are lost. Report this like a changed key, so that the transaction runs again.
             end(call, Outcome.Kind.ANSWERED, new Wire.Answer(Reply.NULL, null, null), "");
         } else if (call.mayHaveRun && kind == Identity.Kind.NONE) {
             giveUp(call, "this command cannot be retried safely");
@@ -282,7 +292,7 @@ public final class Dispatcher {
 
     /// Ends a call with a final reply.
     private void end(Call call, Outcome.Kind kind, Wire.Answer answer, String reason) {
-        // The user may repeat a call that was continued, so its id must keep its reply.
+        // The application may retry a continued call again. Its id is not reused, so that the node keeps the reply.
         if (!call.isContinued) {
             identities.release(call.identity());
         }
@@ -305,7 +315,7 @@ public final class Dispatcher {
         call.completion.accept(outcome);
     }
 
-    /// Ends a call now, unless it has ended.
+    /// Ends a call immediately, unless it has already ended.
     public void cancel(Call call, String reason) {
         if (calls.contains(call)) {
             giveUp(call, reason);

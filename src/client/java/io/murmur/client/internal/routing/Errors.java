@@ -3,26 +3,28 @@ package io.murmur.client.internal.routing;
 import io.murmur.client.reply.Reply;
 import java.util.Set;
 
-/// What the error replies of the server mean for a retry.
+/// Classifies the server's error codes, to decide whether a call can be retried.
 final class Errors {
 
     static final String UNKNOWN = "UNKNOWN";
 
-    /// The command was not executed. Another node, or the same one a little later, may execute it.
+    /// The codes of temporary errors. The command was not executed, but may succeed on another node or a little
+    /// later.
     static final Set<String> TEMPORARY =
             Set.of("TRYAGAIN", "CLUSTERDOWN", "OVERLOADED", "DISKFULL", "CLOCKAHEAD", "ROTTEN");
 
-    /// A node gives these without looking for an earlier attempt, so they say nothing about one.
+    /// The codes that a node returns before it checks for an earlier attempt. They do not show whether an earlier
+    /// attempt was executed.
     static final Set<String> BEFORE_LOOKUP =
             Set.of("NOAUTH", "NOPERM", "NOTSUPPORTED", "CROSSSLOT", "EXECABORT", "TOOLARGE", "SUPERSEDED");
 
-    /// With these, a script has not begun.
+    /// The codes that prove that a script has not started.
     static final Set<String> BEFORE_SCRIPT = Set.of("NOAUTH", "NOPERM", "NOTSUPPORTED", "NOSCRIPT", "FENCED");
 
     private Errors() {}
 
-    /// Whether a running script has raised it. Its code is then that of one command, and says nothing about the
-    /// others.
+    /// Returns whether a running script raised the error. The code then comes from one command of the script, and
+    /// earlier commands may have been executed.
     static boolean isFromScript(Reply error) {
         return error.toString().contains(", on @user_script:");
     }

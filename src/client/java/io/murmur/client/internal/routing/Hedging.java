@@ -1,9 +1,9 @@
 package io.murmur.client.internal.routing;
 
-/// Decides when a read has waited so long that a second node should be asked. Mutable.
+/// Decides when a slow read is also sent to a second node (a hedged read). Mutable.
 ///
-/// A budget limits the additional load to a tenth of the reads, so hedging cannot overload a cluster that is slow as a
-/// whole.
+/// A budget limits the additional load to a tenth of the reads, so hedging cannot overload a cluster in which all
+/// nodes are slow.
 final class Hedging {
 
     private static final int TIMES_USUAL = 4;

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// Gives each write its [Identity].
+/// Assigns an [Identity] to each write, so that the cluster can recognize retries.
 ///
-/// The server keeps one row for each id of the sequenced form, so the client has only as many ids as it has writes in
-/// flight. An id is used again only when its write has ended for certain.
+/// The server keeps one row for each sequenced id. The client therefore reuses these ids, and needs only as many as
+/// it has writes in flight. It reuses an id only after the previous write with that id has definitely ended.
 final class Identities {
 
     private static final String FEATURE = "sequenced-once";
@@ -59,7 +59,9 @@ final class Identities {
         return prefix + Long.toString(ids++, Character.MAX_RADIX);
     }
 
-    /// A plain `SET` is sent as `KV.SET`. A user who gives an id manages the retries.
+    /// Returns whether the client can add an operation id to this leaderless write. A plain `SET` qualifies,
+    /// because it is sent as `KV.SET`. A command that already has an id does not, because the application then
+    /// manages the retries.
     private static boolean takesOperationId(Command command) {
         List<byte[]> words = command.words();
         return !command.isFenced()
@@ -85,7 +87,8 @@ final class Identities {
                 0);
     }
 
-    /// No attempt of this write can take effect any more.
+    /// Makes a sequenced id available for reuse. Must be called only when no attempt of its write can still take
+    /// effect.
     void release(Identity identity) {
         if (identity.kind() == Identity.Kind.SEQUENCED) {
             free.push(identity.id());

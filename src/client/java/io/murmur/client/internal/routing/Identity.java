@@ -1,25 +1,26 @@
 package io.murmur.client.internal.routing;
 
-/// What lets the cluster recognise the retry of a write. All attempts of a call have the same.
+/// The operation id by which the cluster recognizes a retried write. All attempts of a call use the same identity.
 ///
-/// @param id for `KV.ONCE`, or the operation id of a leaderless write
-/// @param number for [Kind#SEQUENCED]
+/// @param id the id for `KV.ONCE`, or the operation id of a leaderless write
+/// @param number the sequence number, which only [Kind#SEQUENCED] uses
 public record Identity(Kind kind, String id, long number) {
 
     static final Identity NONE = new Identity(Kind.NONE, "", 0);
 
     /// The ways to identify a write.
     public enum Kind {
-        /// There is none, so a write that may have been executed is not repeated.
+        /// The call has no id, so a write that may have been executed is not retried.
         NONE,
 
-        /// `KV.ONCE id SEQ number`. The id is used again for later writes.
+        /// The write is sent with `KV.ONCE id SEQ number`. Later writes reuse the id with a higher number.
         SEQUENCED,
 
-        /// `KV.ONCE id`, while some node lacks the cheaper form.
+        /// The write is sent with `KV.ONCE id`. This is used while some node does not support the cheaper
+        /// sequenced form.
         ONCE,
 
-        /// `KV.SET` or `KV.DEL` with `ID`.
+        /// The write is sent as `KV.SET` or `KV.DEL` with the option `ID`.
         LEADERLESS
     }
 }

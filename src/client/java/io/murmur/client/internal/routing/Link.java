@@ -1,18 +1,19 @@
 package io.murmur.client.internal.routing;
 
-/// One of the connections to a node.
+/// Identifies one connection by the node's address and a connection id.
 ///
-/// A node answers the commands of a connection in order. So commands that may take long, or that the node would
-/// execute one after the other, travel in different lanes. Lanes from 0 on are shared by all calls.
+/// A node replies to the commands of a connection in order. So the client uses separate connections for commands that
+/// may be slow, and for commands that the node would otherwise execute one at a time. Connections with ids from 0 to
+/// below [#EXCLUSIVE_FIRST] are shared by all calls.
 public record Link(Address address, int lane) {
 
-    /// The lane of the client's own checks, which no command of the user can delay.
+    /// The id of the connection for health checks. It is separate so that application commands cannot delay them.
     public static final int MONITOR = -1;
 
-    /// The lane of subscriptions.
+    /// The id of the connection for subscriptions.
     public static final int SUBSCRIPTIONS = -2;
 
-    /// Lanes from this one on belong to one call or transaction at a time.
+    /// The lowest id of an exclusive connection, which only one call or transaction uses at a time.
     public static final int EXCLUSIVE_FIRST = 1_000;
 
     public boolean isExclusive() {

@@ -10,17 +10,19 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Knows the topology, and which nodes answer. It checks each node four times a second, in a lane of its own.
+/// Tracks the cluster's topology, and which nodes are up. It probes each node four times a second, on a separate
+/// connection.
 ///
-/// It also checks the seeds unless most members are up, because the others may have new addresses, or addresses that
-/// this client cannot reach. An address that was down must name its cluster first, because it may have a new owner.
+/// Unless a majority of the members is up, it also probes the seeds. The members may have new addresses, or addresses
+/// that this client cannot reach. An address that was down counts as up again only after it has returned its cluster
+/// id, because a different node may have taken over the address.
 final class Monitor {
 
     private static final long PROBE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long TOPOLOGY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /// With a topology of this age, an older one is accepted, and that of another cluster if a seed tells it. The
-    /// cluster may have been restored or replaced.
+    /// The age at which the current topology counts as outdated. The client then also accepts a topology with an
+    /// older epoch, or a seed's topology of another cluster. The cluster may have been restored or replaced.
     private static final long OUTDATED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final int SMOOTHING = 16;
@@ -47,7 +49,7 @@ final class Monitor {
         return topology;
     }
 
-    /// Null for an address that is not checked.
+    /// Returns the state of an address, or null if the address is not probed.
     @Nullable
     Peer peer(Address address) {
         return peers.get(address);
@@ -57,12 +59,13 @@ final class Monitor {
         return peers.values();
     }
 
-    /// Why the last check has failed.
+    /// Returns the reason why the last probe or connection failed.
     String trouble() {
         return trouble;
     }
 
-    /// Whether most nodes do not reach the member with this address, or no member has it any more.
+    /// Returns whether the majority cannot reach the member at this address, or no member has this address any
+    /// more.
     boolean isCutOff(Address address) {
         return !peers.containsKey(address)
                 || (topology != null
@@ -73,7 +76,7 @@ final class Monitor {
     }
 
     void tick(long nowNanos) {
-        // After a pause of this process, the replies may only be waiting to be read.
+        // If this process was paused, replies may be waiting unread, so the silence does not count against nodes.
         boolean wasPaused = nowNanos - tickNanos > settings.silenceNanos() / 2;
         tickNanos = nowNanos;
         followAddresses(nowNanos);
@@ -133,7 +136,7 @@ final class Monitor {
         }
     }
 
-    /// Something suggests that the topology has changed.
+    /// Schedules an early refresh of the topology, because it may have changed.
     void doubt(long nowNanos) {
         topologyDueNanos = nowNanos + Math.min(topologyDueNanos - nowNanos, PROBE_NANOS);
     }
@@ -156,7 +159,8 @@ final class Monitor {
         }
     }
 
-    /// Returns whether the reply is from a node of this client's cluster.
+    /// Adopts the topology in a reply if it is acceptable. Returns whether the reply is from a node of this
+    /// client's cluster.
     private boolean consider(Reply reply, Address from, long nowNanos) {
         Topology next;
         try {
@@ -184,14 +188,14 @@ final class Monitor {
         acceptedNanos = nowNanos;
         for (Topology.Node node : next.nodes()) {
             if (!node.isReachable() && next.isOfMajority()) {
-                // Its subscribers would silently miss the messages of the other nodes.
+                // Subscribers on an isolated node would silently miss the messages that are published on other nodes.
                 transport.close(new Link(node.address(), Link.SUBSCRIPTIONS), "the other nodes do not reach it");
             }
         }
         return true;
     }
 
-    /// A node whose connection has failed counts as down until it answers a check.
+    /// Handles a failed connection. Its node counts as down until it replies to a probe.
     void lost(Attempt attempt, String reason, long nowNanos) {
         Peer peer = peers.get(attempt.link().address());
         boolean isOwnDoing = attempt.link().isExclusive() && attempt.call != null && attempt.call.isEnded;

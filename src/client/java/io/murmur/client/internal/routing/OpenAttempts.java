@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// The attempts that have been sent for calls and have not ended, even if their calls have. Mutable.
+/// Tracks the attempts in flight on each connection, including those whose calls have already ended. Mutable.
 ///
-/// A node answers the attempts of a connection in order, so only the first one shows whether the connection is stuck.
+/// A node replies to the attempts of a connection in order, so only the oldest attempt shows whether the connection
+/// is stuck.
 final class OpenAttempts {
 
     private final Map<Link, Deque<Attempt>> byLink = new LinkedHashMap<>();
@@ -30,7 +31,7 @@ final class OpenAttempts {
         return queue == null ? 0 : queue.size();
     }
 
-    /// The first attempt of each connection.
+    /// Returns the oldest attempt of each connection.
     List<Attempt> firsts() {
         byLink.values().removeIf(Deque::isEmpty);
         return byLink.values().stream().map(Deque::element).toList();

@@ -3,14 +3,14 @@ package io.murmur.client.internal.routing;
 import io.murmur.client.reply.Reply;
 import org.jspecify.annotations.Nullable;
 
-/// How a call has ended.
+/// The result of a [Call].
 ///
-/// @param reply of the server; for a call that did not succeed, the last error, or the missing value
-/// @param reason a sentence; empty for [Kind#ANSWERED]
-/// @param link of the last attempt; null if there was none
-/// @param trace the `operations` of `KV.DELAYS`; null if there are none
-/// @param session the new token of a session; null if there is none
-/// @param retry the identity under which an unknown write can be repeated; null if it cannot
+/// @param reply the server's reply. For a failed call, it is the last error, or [Reply#NULL] if there was none
+/// @param reason a message that explains the failure. It is empty for [Kind#ANSWERED]
+/// @param link the connection of the last attempt, or null if there was no attempt
+/// @param trace the `operations` that `KV.DELAYS` reported, or null if there are none
+/// @param session the new session token, or null if there is none
+/// @param retry the identity with which a write of unknown outcome can be retried, or null if it cannot be retried
 public record Outcome(
         Kind kind,
         Reply reply,
@@ -21,14 +21,14 @@ public record Outcome(
         @Nullable String session,
         @Nullable Identity retry) {
 
-    /// What is known about the effect of a call.
+    /// Whether a call succeeded, was not executed, or has an unknown outcome.
     public enum Kind {
         ANSWERED,
         NOT_EXECUTED,
         UNKNOWN
     }
 
-    /// The outcome of a call that was never sent.
+    /// Returns the outcome of a call that was never sent.
     public static Outcome refused(String reason) {
         return new Outcome(Kind.NOT_EXECUTED, Reply.NULL, reason, null, 0, null, null, null);
     }

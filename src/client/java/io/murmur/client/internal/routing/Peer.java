@@ -2,15 +2,15 @@ package io.murmur.client.internal.routing;
 
 import org.jspecify.annotations.Nullable;
 
-/// What the client has observed of one address. Mutable.
+/// The health and latency of one node address, as observed by the [Monitor]. Mutable.
 final class Peer {
 
     final Address address;
 
-    /// Whether it has shown that it belongs to the cluster since its last failure.
+    /// Whether the node has confirmed, since its last failure, that it belongs to the client's cluster.
     boolean isUp;
 
-    /// The check that it has not answered; null if there is none.
+    /// The probe that is waiting for a reply, or null if there is none.
     @Nullable
     Attempt probe;
 
@@ -18,10 +18,11 @@ final class Peer {
     long probeNanos;
     long heardNanos;
 
-    /// Close to the shortest recent round trip, so that load does not make a node look far away.
+    /// The estimated round-trip time. It stays close to the shortest recent sample, so that a busy node does not
+    /// appear to be far away.
     long roundTripNanos;
 
-    /// Until then, other nodes are preferred. It was slow, or has refused a command.
+    /// The time until which other nodes are preferred, because this node was slow or rejected a command.
     long avoidedUntilNanos;
 
     Peer(Address address, long nowNanos) {

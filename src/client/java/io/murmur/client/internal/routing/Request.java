@@ -3,13 +3,13 @@ package io.murmur.client.internal.routing;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What the user wants done.
+/// A command or transaction that the application wants to execute, with its routing options.
 ///
-/// @param commands one command, or those of a transaction
-/// @param lane a lane of [Link], or [#ANY_LANE]
-/// @param watchedAt the connection on which the keys of a transaction are watched; null if there are none
-/// @param session the token of a session, empty at its start; null outside a session
-/// @param isTraced whether to ask the node where the time went
+/// @param commands a single command, or the commands of a transaction
+/// @param lane the connection id of a [Link], or [#ANY_LANE]
+/// @param watchedAt the connection on which the transaction's keys are watched, or null if no keys are watched
+/// @param session the session token, which is empty for a new session and null outside a session
+/// @param isTraced whether to ask the node for a breakdown of the latency
 public record Request(
         List<Command> commands,
         boolean isTransaction,
@@ -18,10 +18,10 @@ public record Request(
         @Nullable String session,
         boolean isTraced) {
 
-    /// Lets the dispatcher choose a shared lane.
+    /// The connection id that lets the dispatcher choose a shared connection.
     public static final int ANY_LANE = Integer.MIN_VALUE;
 
-    /// A single command in a shared lane.
+    /// Returns a request for a single command on a shared connection.
     public static Request of(Command command) {
         return new Request(List.of(command), false, ANY_LANE, null, null, false);
     }
@@ -30,7 +30,7 @@ public record Request(
         return new Request(commands, isTransaction, other, watchedAt, session, isTraced);
     }
 
-    /// The only command, or the first.
+    /// Returns the only command, or the first command of a transaction.
     public Command command() {
         return commands.get(0);
     }
@@ -41,7 +41,7 @@ public record Request(
                 : command().keys();
     }
 
-    /// A transaction counts as a write even if it only reads.
+    /// Returns whether this request is a single read. A transaction counts as a write even if it only reads.
     public boolean isRead() {
         return !isTransaction && command().effect() == Command.Effect.READS;
     }

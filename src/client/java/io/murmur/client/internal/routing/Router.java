@@ -5,14 +5,14 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Chooses the connection for an attempt.
+/// Chooses the node and the connection for each attempt of the [Dispatcher].
 ///
-/// Every node serves every key, so any choice is correct. The best one is the node that would do the work anyway:
-/// the leader, the Paxos proposer, or the nearest replica. A node that has recently been slow, or that the others do
-/// not reach, comes last.
+/// Every node serves every key, so any choice is correct. The best choice is the node that would do the work anyway:
+/// the Raft leader, the Paxos proposer, or the nearest replica. A node that has recently been slow, or that the other
+/// nodes cannot reach, is chosen last.
 final class Router {
 
-    // What counts against a node, from the most important to the least.
+    // The penalties that make up a node's cost, from the largest to the smallest. The cheapest node is chosen.
     private static final long TROUBLED = 1L << 43;
     private static final long NOT_IN_CHARGE = 1L << 42;
     private static final long NO_REPLICA = 1L << 41;
@@ -21,13 +21,15 @@ final class Router {
 
     private static final int LEADERLESS_LANE = 0;
 
-    /// With so many leaderless calls in flight, a node gains no more from batching, so the next replica gets some.
+    /// The number of leaderless calls in flight at which a node gains nothing from further batching. Additional
+    /// calls go to the next replica.
     static final int BATCHED_MAX = 512;
 
-    /// Round trips below this count as equal. Above it, each doubling is one step farther.
+    /// Round-trip times below this value count as equal. Above it, each doubling adds one distance penalty.
     private static final long NEAR_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
-    /// Any replica executes these leaderless writes. For others, the first replica does.
+    /// The leaderless writes that any replica can execute. The partition's first replica executes all other
+    /// leaderless writes.
     private static final Set<String> UNORDERED = Set.of("SET", "KV.SET", "KV.DEL", "MSET");
 
     private final RoutingSettings settings;
@@ -36,7 +38,9 @@ final class Router {
     private final int favorite;
     private int turn;
 
-    /// @param favorite random for each client, so that clients prefer different nodes
+    /// Creates a router.
+    ///
+    /// @param favorite a random number for each client, so that different clients prefer different nodes
     Router(RoutingSettings settings, Monitor monitor, OpenAttempts openAttempts, int favorite) {
         this.settings = settings;
         this.monitor = monitor;
@@ -44,7 +48,8 @@ final class Router {
         this.favorite = favorite;
     }
 
-    /// The best node that is up and that the call has not tried; null if there is none.
+    /// Returns a connection to the best node that is up and that the call has not tried, or null if there is no
+    /// such node.
     @Nullable
     Link choose(Call call, Topology topology, long nowNanos) {
         Request request = call.request();
@@ -73,7 +78,7 @@ final class Router {
         return best == null ? null : new Link(best, laneOf(call, namespace, partition));
     }
 
-    /// The node that orders the command; -1 if any replica will do.
+    /// Returns the index of the node that orders the command, or -1 if no particular node is preferred.
     private static int inCharge(Request request, Topology.Namespace namespace, int partition, Topology topology) {
         List<Integer> leaders = namespace.leaders();
         if (!leaders.isEmpty()) {
@@ -92,15 +97,18 @@ final class Router {
         return -1;
     }
 
-    /// In `active`, the same node is preferred for all keys, so that commands share system calls and frames. In
-    /// `passive` it depends on the key, so that all clients read from the replica that they write to.
+    /// Returns the rank of a replica in an `active` namespace. The same node is preferred for all keys, so that
+    /// commands share system calls and frames. In a `passive` namespace the rank depends on the key instead, so
+    /// that all clients read from the replica that they write to.
     private int placeInActive(int index, Peer peer, Topology topology) {
         int nodes = topology.nodes().size();
         int batches = openAttempts.countOn(new Link(peer.address, LEADERLESS_LANE)) / BATCHED_MAX;
         return batches * nodes + Math.floorMod(index - favorite, nodes);
     }
 
-    /// @param place decides between equal replicas of the key; -1 if the node is none
+    /// Returns the cost of sending an attempt to a node. Lower is better.
+    ///
+    /// @param place the node's rank among the key's replicas, which breaks ties, or -1 if the node is not a replica
     private long costOf(Topology.Node node, Peer peer, int place, long nowNanos) {
         boolean isTroubled = !node.isReachable() || nowNanos - peer.avoidedUntilNanos < 0;
         int doublings = Long.SIZE - Long.numberOfLeadingZeros(peer.roundTripNanos / NEAR_NANOS);
@@ -110,7 +118,7 @@ final class Router {
                 + doublings * FARTHER;
     }
 
-    /// A seed, if no member is left to try.
+    /// Returns any untried address that is up, or null. This falls back to a seed when no member is left to try.
     private @Nullable Address anyOther(Call call) {
         return monitor.peers().stream()
                 .filter(peer -> peer.isUp && !call.tried.contains(peer.address))
@@ -119,17 +127,21 @@ final class Router {
                 .orElse(null);
     }
 
-    /// A node keeps the order of a connection. It therefore executes Paxos writes and commands in sessions one at a
-    /// time, and waits when the next command is for another Raft group.
+    /// Returns the id of the connection to use for a call.
+    ///
+    /// A node preserves the order of the commands on a connection. It therefore executes Paxos writes and session
+    /// commands one at a time, and it waits when the next command is for another Raft group. Spreading such
+    /// commands over several connections lets them run concurrently.
     private int laneOf(Call call, Topology.@Nullable Namespace namespace, int partition) {
         Request request = call.request();
         if (request.lane() != Request.ANY_LANE) {
             return request.lane();
         } else if (namespace == null || (!namespace.isLeaderless() && !call.canFailOver())) {
-            // Its connection stays open until its timeout, even if it is broken. Other calls must not wait behind it.
+            // This call keeps even a broken connection open until its timeout, so other calls must not queue behind
+            // it.
             return 1 + settings.lanes();
         } else if (namespace.isPaxos() && request.isRead() && request.session() == null) {
-            // The node executes these together, and they share system calls on one connection.
+            // The node executes Paxos reads concurrently, so they can share one connection and its system calls.
             return 2 + settings.lanes();
         } else if (namespace.isPaxos() || request.session() != null) {
             return 1 + Math.floorMod(turn++, settings.lanes());

@@ -1,6 +1,6 @@
 package io.murmur.client.internal.routing;
 
-/// The slot of a key, as in Redis Cluster: CRC16/XMODEM of the key, or of its hash tag.
+/// Computes the slot of a key as Redis Cluster does: from the CRC16/XMODEM of the key, or of its hash tag.
 final class Slots {
 
     static final int COUNT = 16_384;
@@ -23,7 +23,8 @@ final class Slots {
         return crc & (COUNT - 1);
     }
 
-    /// The length or more if it is not there.
+    /// Returns the index of the first `wanted` at or after `from`. If there is none, the result is at least the
+    /// key's length.
     private static int indexOf(char wanted, byte[] key, int from) {
         int at = from;
         while (at < key.length && key[at] != wanted) {

@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// The cluster as one node has described it in `KV.TOPOLOGY`. Immutable.
+/// The layout of the cluster, as one node reported it in its reply to `KV.TOPOLOGY`. Immutable.
 ///
 /// @param replicas for each partition, the indexes of its nodes in the order in which they are contacted
-/// @param namespaces the default one first
+/// @param namespaces all namespaces, beginning with the default namespace
 public record Topology(
         String cluster,
         long epoch,
@@ -20,15 +20,16 @@ public record Topology(
         List<List<Integer>> replicas,
         List<Namespace> namespaces) {
 
-    /// A member.
+    /// A member of the cluster.
     ///
-    /// @param address with the port 0 if that is not known
-    /// @param isReachable from the node that has answered
+    /// @param address the member's address. The port is 0 if it is unknown
+    /// @param isReachable whether the reporting node can reach this member
     public record Node(String name, Address address, String zone, boolean isReachable) {}
 
     /// The settings of a namespace.
     ///
-    /// @param leaders indexes of nodes, or -1: one for all keys, one for each partition, or none
+    /// @param leaders the node index of each Raft group's leader, or -1 for a group without a known leader. The
+    ///     list has one element for all keys, has one element per partition, or is empty
     public record Namespace(String name, String protocol, boolean keepsSiblings, List<Integer> leaders) {
 
         public boolean isLeaderless() {
@@ -44,9 +45,9 @@ public record Topology(
         }
     }
 
-    /// Reads the reply to `KV.TOPOLOGY`.
+    /// Parses the reply to `KV.TOPOLOGY`.
     ///
-    /// @throws IllegalStateException if it is something else
+    /// @throws IllegalStateException if the reply is not a valid topology
     public static Topology of(Reply reply) {
         Map<String, Reply> fields = reply.asMap();
         Function<String, Reply> field = name -> fields.getOrDefault(name, Reply.NULL);
@@ -87,7 +88,7 @@ public record Topology(
         return list.asList().stream().map(index -> (int) index.asLong()).toList();
     }
 
-    /// The part of a key before the first colon selects its namespace.
+    /// Returns the namespace of a key, which is selected by the part before the first colon.
     public Namespace namespaceOf(byte[] key) {
         int colon = 0;
         while (colon < key.length && key[colon] != ':') {
@@ -108,7 +109,8 @@ public record Topology(
         return Slots.of(key) * replicas.size() / Slots.COUNT;
     }
 
-    /// Whether the node that has answered reaches most nodes. Otherwise it may be the one that is cut off.
+    /// Returns whether the reporting node can reach a majority of the nodes. If it cannot, it may itself be cut
+    /// off.
     boolean isOfMajority() {
         return 2 * nodes.stream().filter(Node::isReachable).count() > nodes.size();
     }

@@ -1,6 +1,7 @@
 package io.murmur.client.internal.routing;
 
-/// The connections of a [Dispatcher]. No method may call the dispatcher before it has returned.
+/// The network interface of a [Dispatcher]. An implementation must not call back into the dispatcher from within
+/// these methods.
 public interface Transport {
 
     /// Sends the commands of an attempt, and opens its connection if necessary. Each attempt ends with exactly one

@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Turns a call into the commands of an attempt, and their replies into one.
+/// Builds the commands that an attempt sends for a call, and extracts the call's result from their replies.
 final class Wire {
 
     private static final byte[] ONCE = Command.bytes("KV.ONCE");
     private static final byte[] SEQ = Command.bytes("SEQ");
     private static final Reply OK = Reply.string("OK");
 
-    /// The parts of the replies to an attempt.
+    /// The result that is extracted from the replies to an attempt.
     ///
-    /// @param trace the `operations` of `KV.DELAYS`; null if there are none
-    /// @param session the new token; null if there is none
+    /// @param trace the `operations` that `KV.DELAYS` reported, or null if there are none
+    /// @param session the new session token, or null if there is none
     record Answer(
             Reply reply, @Nullable Reply trace, @Nullable String session) {}
 
@@ -43,7 +43,8 @@ final class Wire {
                 words("KV.SESSION", "END"));
     }
 
-    /// Watches are lost with their connection. So a retry only asks for the outcome, and rules out a later commit.
+    /// Returns the commands of a transaction. Watches are lost with their connection, so the retry of a transaction
+    /// with watches ends with `DISCARD`. That only asks for the outcome, and prevents a later commit.
     private static List<List<byte[]>> transaction(Call call) {
         List<List<byte[]>> all = new ArrayList<>();
         all.add(words("MULTI"));
@@ -77,7 +78,7 @@ final class Wire {
         words.addAll(command);
         if (identity.kind() == Identity.Kind.LEADERLESS) {
             words.set(name, isRenamed(call) ? Command.bytes("KV.SET") : command.get(0));
-            // With FIRST, the node need not look for an earlier attempt.
+            // FIRST tells the node that there is no earlier attempt to look for.
             words.addAll(call.mayHaveRun ? words("ID", identity.id()) : words("ID", identity.id(), "FIRST"));
         }
         return words;
@@ -110,7 +111,7 @@ final class Wire {
                         : null);
     }
 
-    /// Whether a transaction was refused as a whole.
+    /// Returns whether the node rejected a transaction as a whole.
     static boolean isAborted(Call call, List<Reply> replies) {
         return call.request().isTransaction() && lastOf(replies).errorCode().equals("EXECABORT");
     }
@@ -119,7 +120,8 @@ final class Wire {
         return replies.get(replies.size() - 1);
     }
 
-    /// If a command was refused when it was queued, its error says more than that of `EXEC`.
+    /// Returns the first error. The error of a command that was rejected while it was queued is more specific than
+    /// the error of `EXEC`.
     private static Reply firstError(List<Reply> replies) {
         return replies.stream()
                 .filter(reply -> reply.type() == Reply.Type.ERROR)

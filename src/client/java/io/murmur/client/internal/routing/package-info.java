@@ -1,7 +1,7 @@
-/// Decides where each command goes, and what follows a failure. It is not part of the public API.
+/// Decides which node gets each command, and how failures are handled. This package is not part of the public API.
 ///
-/// Entry: [Dispatcher], a state machine without threads, clocks or sockets. It gets the time with each input, and acts
-/// through a [Transport]. So the simulator runs the same code as a real client.
+/// Start reading at [Dispatcher], a state machine without threads, clocks or sockets. It receives the current time
+/// with each input, and sends through a [Transport]. This lets the simulator run the same code as a real client.
 @NullMarked
 package io.murmur.client.internal.routing;
 
