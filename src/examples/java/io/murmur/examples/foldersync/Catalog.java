@@ -20,12 +20,12 @@ import java.util.function.BinaryOperator;
 record Catalog(Map<String, Long> seen, List<Version> versions) {
     static final Catalog EMPTY = new Catalog(Map.of(), List.of());
 
-    /// One version of a file. Its writer and number identify it.
+    /// One version of a file, identified by its writer and number.
     ///
-    /// @param content the hash of its list of chunks
-    /// @param renames how often a conflict has changed its name
+    /// @param content the hash of the file's list of chunks
+    /// @param renames the number of times that a conflict has changed the file's name
     record Version(String writer, long number, String name, String content, int renames) {
-        /// Leaves room for the suffix within the 255 bytes of a file name.
+        /// The maximum length of a renamed file's stem, so that the name with its suffix fits into 255 bytes.
         private static final int STEM_MAX = 48;
 
         private static final int EXTENSION_MAX = 8;
@@ -40,7 +40,7 @@ record Catalog(Map<String, Long> seen, List<Version> versions) {
             return writer + "-" + number;
         }
 
-        /// The same version under a name such as `notes.conflict-5f1c9e0ab37d-3.txt`.
+        /// Returns this version under a conflict name, such as `notes.conflict-5f1c9e0ab37d-3.txt`.
         Version renamed() {
             int start = name.lastIndexOf('/') + 1;
             int dot = name.lastIndexOf('.');
@@ -56,7 +56,7 @@ record Catalog(Map<String, Long> seen, List<Version> versions) {
         versions = versions.stream().sorted(Comparator.comparing(Version::id)).toList();
     }
 
-    /// Combines two catalogs. Order, grouping and repetition do not change the result.
+    /// Merges two catalogs. This operation is commutative, associative and idempotent.
     Catalog merge(Catalog other) {
         Map<String, Long> allSeen = new HashMap<>(seen);
         other.seen.forEach((writer, number) -> allSeen.merge(writer, number, Math::max));
@@ -75,7 +75,8 @@ record Catalog(Map<String, Long> seen, List<Version> versions) {
                 .toList();
     }
 
-    /// Records how a user has changed a folder. Both maps hold the content of each name.
+    /// Returns a catalog that includes the user's changes to a folder. `before` and `after` map each file name to
+    /// its content hash.
     Catalog edit(String writer, Map<String, String> before, Map<String, String> after) {
         Map<String, Long> nowSeen = new HashMap<>(seen);
         List<Version> kept = new ArrayList<>(versions);
@@ -88,7 +89,8 @@ record Catalog(Map<String, Long> seen, List<Version> versions) {
         return new Catalog(nowSeen, kept);
     }
 
-    /// Renames each version whose name is taken by a directory or by other content. All machines choose alike.
+    /// Renames each version whose name is already used by a directory or by a file with other content. The choice
+    /// is deterministic, so all machines get the same result.
     Catalog resolveConflicts() {
         TreeMap<String, String> files = files();
         files.keySet().removeIf(name -> !Folder.isAllowed(name));
@@ -105,7 +107,7 @@ record Catalog(Map<String, Long> seen, List<Version> versions) {
         return new Catalog(seen, resolved);
     }
 
-    /// The content of each name.
+    /// Returns the content hash for each file name.
     TreeMap<String, String> files() {
         TreeMap<String, String> files = new TreeMap<>();
         versions.forEach(version -> files.putIfAbsent(version.name, version.content));

@@ -17,19 +17,19 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// A part of a local file.
+/// A range of bytes in a local file, identified by its SHA-256 hash.
 record Chunk(String hash, Path file, long offset, int length) {
     static final int BYTES_MIN = 16 << 10;
     static final int BYTES_MAX = 256 << 10;
 
-    /// A boundary needs this many zero bits, which gives chunks of about 80 KiB.
+    /// The number of leading zero bits in the rolling hash that mark a boundary. This gives chunks of about 80 KiB.
     private static final int ZERO_BITS = 16;
 
-    /// `Random` is specified to give the same numbers on every machine.
+    /// The lookup table of the rolling hash. A seeded `Random` produces the same numbers on every machine.
     private static final long[] GEAR = new Random(1).longs(256).toArray();
 
-    /// Cuts a file where a rolling hash of the last 64 bytes starts with zeros. An insertion therefore moves the later
-    /// boundaries along with the data, and changes only the chunks around it.
+    /// Splits a file into chunks. A chunk ends where a rolling hash of the last 64 bytes starts with zeros. An
+    /// insertion therefore moves the later boundaries along with the data, and changes only the chunks around it.
     static List<Chunk> split(Path file) throws IOException {
         List<Chunk> chunks = new ArrayList<>();
         try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
@@ -59,7 +59,7 @@ record Chunk(String hash, Path file, long offset, int length) {
         return filled;
     }
 
-    /// The hashes of the chunks, one per line.
+    /// Returns the hashes of the chunks, one per line.
     static byte[] listOf(List<Chunk> chunks) {
         return chunks.stream()
                 .map(Chunk::hash)
@@ -75,7 +75,8 @@ record Chunk(String hash, Path file, long offset, int length) {
         }
     }
 
-    /// Returns null if the file no longer has these bytes.
+    /// Reads the bytes of this chunk. Returns null if the file has changed, so that it does not contain them any
+    /// more.
     byte @Nullable [] read() {
         try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
             byte[] bytes = new byte[length];

@@ -7,13 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-/// The contents of files in the cluster. Each chunk, and each file's list of chunks, is stored under its hash. So a
-/// key has only one possible value, and concurrent writes cannot conflict.
+/// Stores the contents of files in the cluster. Each chunk, and each file's list of chunks, is stored under its hash.
+/// A key therefore has only one possible value, and concurrent writes cannot conflict.
 final class ChunkStore {
     private final Commands db;
     private final String prefix;
 
-    /// How many chunks have travelled, not counting the lists.
+    /// The number of chunks that were uploaded, not counting the lists of chunks.
     int sent;
 
     int received;
@@ -23,7 +23,7 @@ final class ChunkStore {
         this.prefix = prefix;
     }
 
-    /// Stores those chunks of a file that the cluster lacks.
+    /// Uploads the chunks of a file that are not in the cluster yet, and then the file's list of chunks.
     void upload(List<Chunk> chunks) throws IOException {
         for (Chunk chunk : chunks) {
             if (!db.exists(prefix + chunk.hash())) {
@@ -41,11 +41,12 @@ final class ChunkStore {
         }
     }
 
-    /// Writes a content to `out`, and fetches only the chunks that no local file has.
+    /// Writes the file with the given content hash to `out`. It fetches only the chunks that no local file
+    /// contains.
     void download(String content, Map<String, Chunk> local, OutputStream out) throws IOException {
         List<String> hashes =
                 new String(fetch(content), StandardCharsets.UTF_8).lines().toList();
-        // Checked first, or each round would fetch the same beginning of an incomplete file.
+        // Check first that all chunks exist. Otherwise every round would fetch the start of an incomplete file again.
         if (!hashes.stream().allMatch(hash -> local.containsKey(hash) || db.exists(prefix + hash))) {
             throw new IOException("a chunk has not arrived yet");
         }

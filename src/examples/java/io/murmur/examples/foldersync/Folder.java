@@ -26,13 +26,14 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The local folder. It takes untrusted names, and never follows a symbolic link below its root.
+/// Reads and changes the files of the local folder. It treats file names as untrusted, and never follows a symbolic
+/// link below its root.
 final class Folder implements Closeable {
     static final String STATE_DIRECTORY = ".foldersync";
 
-    /// A file as it was read.
+    /// The state of a file at the time when it was read.
     ///
-    /// @param stamp the attributes that a change of the file would alter
+    /// @param stamp the file attributes that change whenever the file changes
     record Snapshot(Map<String, Object> stamp, String content, List<Chunk> chunks) {}
 
     private final Path root;
@@ -61,7 +62,7 @@ final class Folder implements Closeable {
         identity = attributes(own.resolve("lock")).fileKey();
     }
 
-    /// Whether a name is a relative path that stays in the folder and out of the state directory.
+    /// Returns whether a name is a relative path inside the folder, and outside the state directory.
     static boolean isAllowed(String name) {
         // U+FFFD stands for bytes that the locale cannot decode.
         return Arrays.stream(name.split("/", -1))
@@ -69,7 +70,8 @@ final class Folder implements Closeable {
                         && !part.equalsIgnoreCase(STATE_DIRECTORY));
     }
 
-    /// Fails if the folder was moved, replaced or unmounted. Its files would otherwise look deleted.
+    /// Throws if the folder was moved, replaced or unmounted. Without this check, its files would appear to be
+    /// deleted.
     void requirePresent() throws IOException {
         Path marker = own.resolve("lock");
         if (!Files.exists(marker) || !identity.equals(attributes(marker).fileKey())) {
@@ -77,7 +79,7 @@ final class Folder implements Closeable {
         }
     }
 
-    /// The names of everything except readable directories.
+    /// Returns the relative names of all entries except readable directories.
     Set<String> names() throws IOException {
         Set<String> names = new TreeSet<>();
         Files.walkFileTree(root, new SimpleFileVisitor<>() {
@@ -102,14 +104,15 @@ final class Folder implements Closeable {
         return names;
     }
 
-    /// Returns null only if there certainly is no such file. Fails for a name that must not be written.
+    /// Reads a file. Returns null only if the file definitely does not exist. Throws for a name that must not be
+    /// written.
     @Nullable
     Snapshot read(String name) throws IOException {
         if (!isFile(name)) {
             return null;
         }
         Path file = root.resolve(name);
-        // Some file systems round times to two seconds, so a newer stamp could hide a second change.
+        // Some file systems round times to two seconds, so a more recent stamp might not reveal a second change.
         FileTime settled = FileTime.from(Instant.now().minusSeconds(2));
         Map<String, Object> stamp = stampOf(file);
         Snapshot known = unchanged.get(name);
@@ -149,10 +152,10 @@ final class Folder implements Closeable {
         return false;
     }
 
-    /// Replaces a file atomically with a staged one, unless the user has changed it.
+    /// Atomically replaces a file with a staged file, unless the user has changed the file in the meantime.
     ///
-    /// @param expected the content that it must still have; null if it must be absent
-    /// @param staged null to delete the file, and the directories that become empty
+    /// @param expected the content hash that the file must still have, or null if the file must not exist
+    /// @param staged the new file, or null to delete the file and any directories that become empty
     void replace(String name, @Nullable String expected, @Nullable Path staged) throws IOException {
         requirePresent();
         if (staged != null) {
@@ -191,7 +194,8 @@ final class Folder implements Closeable {
         }
     }
 
-    /// An unused path on the folder's file system, for a file that is being written.
+    /// Returns an unused temporary path on the folder's file system, where a file can be written before it is moved
+    /// into place.
     Path stagingPath() {
         return own.resolve(UUID.randomUUID() + ".tmp");
     }

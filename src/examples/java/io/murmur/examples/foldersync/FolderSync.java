@@ -34,7 +34,7 @@ public final class FolderSync {
         System.exit(run(List.of(args), System.out));
     }
 
-    /// Returns the exit code.
+    /// Runs the program, and returns its exit code.
     static int run(List<String> args, PrintStream out) throws InterruptedException {
         boolean once = args.size() == 4 && args.get(3).equals("--once");
         if ((args.size() != 3 && !once)
@@ -57,7 +57,8 @@ public final class FolderSync {
         }
     }
 
-    /// Returns whether there was no problem. A problem that lasts is printed once.
+    /// Runs one round, and returns whether it had no problems. A problem that persists over several rounds is
+    /// printed only once.
     private boolean round(boolean isOnly) {
         Synchronizer.Report report = synchronizer.round();
         if (isOnly || report.sent() + report.received() > 0) {

@@ -21,17 +21,19 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Synchronises one folder in rounds. Every step can be repeated, so the next round makes up for any failure.
+/// Synchronises one folder in rounds. A round uploads local changes, merges the local [Catalog] with the stored one,
+/// and applies the result to the folder. Every step is safe to retry, so the next round recovers from any failure.
 final class Synchronizer {
-    /// The chunks that a round has transferred, and what it has left for a later round.
+    /// The number of chunks that a round transferred, and the problems that it left for a later round.
     record Report(int sent, int received, List<String> problems) {}
 
-    /// What survives a restart.
+    /// The state that is saved to disk, so that it survives a restart.
     record State(Catalog catalog, Map<String, String> synced) {}
 
     private static final Codec<State> STATE = Codec.json(State.class);
 
-    /// New in each process, so that a copied or restored folder cannot reuse a version number.
+    /// The writer id for new versions. Each process gets a new id, so that a copied or restored folder cannot reuse
+    /// a version number.
     private final String writer = HexFormat.of().toHexDigits(new SecureRandom().nextLong(), 12);
 
     private final Folder folder;
@@ -40,10 +42,12 @@ final class Synchronizer {
     private final List<String> problems = new ArrayList<>();
     private Catalog catalog;
 
-    /// The content that each file had when it was last uploaded or downloaded. Any other content is a local edit.
+    /// The content hash that each file had when it was last uploaded or downloaded. A different hash means a local
+    /// edit.
     private Map<String, String> synced;
 
-    /// The contents that this process has uploaded. Each start checks all files again, which restores lost chunks.
+    /// The content hashes that this process has uploaded. The set is not saved, so each start checks all files
+    /// again and restores lost chunks.
     private final Set<String> uploaded = new HashSet<>();
 
     private State saved;
@@ -109,7 +113,8 @@ final class Synchronizer {
         }
     }
 
-    /// Downloads before it deletes, so that a renamed file is built from its old copy.
+    /// Updates the folder to match the catalog. It downloads before it deletes, so that a renamed file can be built
+    /// from its old copy.
     private void applyCatalog(Map<String, Chunk> localChunks) throws IOException {
         Map<String, String> wanted = catalog.files();
         Map<String, Path> staged = new TreeMap<>();
@@ -133,7 +138,7 @@ final class Synchronizer {
     }
 
     private Path download(String name, String content, Map<String, Chunk> localChunks) throws IOException {
-        // Fails for a forbidden name before any chunk travels.
+        // This throws for a forbidden name before any chunk is downloaded.
         folder.read(name);
         Path path = folder.stagingPath();
         try (OutputStream out = Files.newOutputStream(path)) {
@@ -154,7 +159,7 @@ final class Synchronizer {
         void run(String name) throws IOException;
     }
 
-    /// A problem with one file does not stop the others.
+    /// Runs an action for each file. A failure is recorded, and does not stop the remaining files.
     private void forEachFile(Set<String> names, FileAction action) {
         for (String name : List.copyOf(names)) {
             try {
@@ -165,7 +170,8 @@ final class Synchronizer {
         }
     }
 
-    /// The message of a [FileSystemException] is often just a path.
+    /// Returns a description of an exception. For a [FileSystemException] it includes the type, because the message
+    /// is often just a path.
     static String reason(Exception e) {
         return e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage());
     }
