@@ -188,7 +188,7 @@ final class LauncherTest {
         file(home.resolve("pom.xml"), OLD);
         file(home.resolve("target/murmur.jar"), OLD.plusSeconds(60));
         Run first = run(home.resolve("bin/murmur"), "status");
-        assertTrue(first.output.contains("Starts stay slow"), first.output);
+        assertTrue(first.output.contains("Startup will be slower"), first.output);
         assertTrue(first.output.endsWith("[status]"), first.output);
         assertFalse(first.output.contains("-XX:AOTCache="), first.output);
         assertFalse(run(home.resolve("bin/murmur")).output.contains("Preparing"), "it does not try each time");
@@ -206,7 +206,7 @@ final class LauncherTest {
         file(home.resolve("pom.xml"), OLD);
         file(home.resolve("target/murmur.jar"), OLD.plusSeconds(60));
         Run first = run(home.resolve("bin/murmur"), "status");
-        assertTrue(first.output.contains("Starts stay slow"), first.output);
+        assertTrue(first.output.contains("Startup will be slower"), first.output);
         assertTrue(first.output.endsWith("[status]"), first.output);
     }
 
@@ -214,7 +214,7 @@ final class LauncherTest {
     void neverBuildsInstalledMurmur() throws Exception {
         Run run = run(home.resolve("bin/murmur"));
         assertEquals(1, run.exit);
-        assertTrue(run.output.contains("finds no murmur.jar"), run.output);
+        assertTrue(run.output.contains("cannot find murmur.jar"), run.output);
         file(home.resolve("lib/murmur.jar"), OLD);
         assertTrue(run(home.resolve("bin/murmur")).output.contains("lib/murmur.jar"));
     }
@@ -233,7 +233,7 @@ final class LauncherTest {
         script(jdk.resolve("bin/java"), "echo 'openjdk version \"17.0.15\" 2025-04-15' >&2\n");
         Run run = run(home.resolve("bin/murmur"));
         assertEquals(1, run.exit);
-        assertTrue(run.output.contains("is no JDK 25 or newer"), run.output);
+        assertTrue(run.output.contains("is not a JDK 25 or newer"), run.output);
     }
 
     private Run run(Path script, String... arguments) throws IOException, InterruptedException {
