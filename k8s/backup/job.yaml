@@ -1,4 +1,5 @@
-# A CronJob that never runs by itself: "kubectl create job NAME --from=cronjob/murmur-backup" makes the backup NAME.
+# This CronJob is only a template, and never runs on its own.
+# "kubectl create job NAME --from=cronjob/murmur-backup" creates a backup called NAME.
 apiVersion: batch/v1
 kind: CronJob
 metadata:

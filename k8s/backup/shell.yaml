@@ -1,4 +1,4 @@
-# A shell beside the volume of murmur-2, and the one for backups. For other nodes replace "murmur-2".
+# A pod with a shell that mounts the volume of murmur-2 and the backup volume. For another node, replace "murmur-2".
 apiVersion: v1
 kind: Pod
 metadata:
@@ -6,7 +6,7 @@ metadata:
 spec:
   automountServiceAccountToken: false
   enableServiceLinks: false
-  # While the node's own pod is there, only its machine can use the volume.
+  # While the node's own pod exists, the volume can be mounted only on that pod's machine.
   affinity:
     podAffinity:
       preferredDuringSchedulingIgnoredDuringExecution:

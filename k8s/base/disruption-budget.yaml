@@ -1,4 +1,4 @@
-# One at a time, however many pods there are: any two of them may hold two of the three replicas of a key.
+# Allows only one eviction at a time, because any two pods may hold two of the three replicas of a key.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

@@ -10,7 +10,7 @@ labels:
     includeTemplates: true
     pairs:
       app.kubernetes.io/name: murmur
-# The generated name carries a hash of the content: a changed setting is a rolling restart.
+# The generated name contains a hash of the content, so changing a setting triggers a rolling restart.
 configMapGenerator:
   - name: murmur-config
     files:

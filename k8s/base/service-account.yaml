@@ -1,4 +1,4 @@
-# Peers are found by name, so Murmur needs no rights in the cluster and gets no token.
+# Nodes find each other through DNS, so Murmur needs no Kubernetes permissions and gets no API token.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

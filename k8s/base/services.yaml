@@ -1,4 +1,5 @@
-# For the nodes among themselves: a stable name per pod, also before it is ready, or none would ever become so.
+# The service for traffic between nodes. It gives each pod a stable DNS name even before the pod is ready, because
+# pods must reach each other to become ready.
 apiVersion: v1
 kind: Service
 metadata:
@@ -19,8 +20,8 @@ spec:
       port: 7380
       targetPort: http
 ---
-# For clients: ready pods only. Any Redis client uses 6379, where each pod looks like one single Redis that has all keys.
-# Redis Cluster clients, which choose a pod for each key, begin at 7379.
+# The service for clients, which selects only ready pods. Ordinary Redis clients use port 6379, where each pod acts as
+# a single Redis server with all keys. Redis Cluster clients connect to 7379, and then choose a pod for each key.
 apiVersion: v1
 kind: Service
 metadata:

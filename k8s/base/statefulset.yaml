@@ -1,19 +1,19 @@
-# A StatefulSet, because a node is its volume: the pod comes back under its name, with the data it answers for.
+# Murmur runs as a StatefulSet because a node must restart with the same name and the same volume.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: murmur
 spec:
-  # Three or more. Before you lower it, let the last pods leave: see k8s/README.md.
+  # At least three. Before you lower this, make the highest-numbered pods leave the cluster. See k8s/README.md.
   replicas: 3
   serviceName: murmur-headless
-  # All at once: the first formation needs every node, so waiting for the first to be ready would wait for ever.
+  # Start all pods at once. Forming the cluster needs every node, so the first pod cannot become ready alone.
   podManagementPolicy: Parallel
   # A restarted pod must stay ready this long before the next one is restarted.
   minReadySeconds: 10
   updateStrategy:
     type: RollingUpdate
-  # Volumes are deleted by a person who knows that the data lives elsewhere, and by nothing else.
+  # Never delete volumes automatically. An operator must first confirm that other nodes have the data.
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -21,9 +21,10 @@ spec:
     spec:
       serviceAccountName: murmur
       automountServiceAccountToken: false
-      # Else the service named murmur would put variables named MURMUR_... into the pod, which Murmur reads as settings.
+      # Otherwise Kubernetes would set MURMUR_... variables for the service "murmur", and the node would read them as
+      # settings.
       enableServiceLinks: false
-      # More than murmur.shutdown.limit.
+      # This must be longer than murmur.shutdown.limit.
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true
@@ -35,7 +36,8 @@ spec:
           type: RuntimeDefault
       affinity:
         podAntiAffinity:
-          # Two nodes on one machine would lose their quorum with it. A spread constraint would allow that on two machines.
+          # Two nodes on one machine would fail together and lose the quorum. A spread constraint would not prevent
+          # that when there are only two machines.
           requiredDuringSchedulingIgnoredDuringExecution:
             - topologyKey: kubernetes.io/hostname
               labelSelector:
@@ -58,7 +60,7 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
-            # murmur.conf names the nodes with it, so that clients of other namespaces find them, too.
+            # murmur.conf uses this in the host names, so that clients in other namespaces can resolve them.
             - name: POD_NAMESPACE
               valueFrom:
                 fieldRef:
@@ -74,7 +76,7 @@ spec:
               containerPort: 7380
             - name: peer
               containerPort: 7355
-          # Recovery of a long journal: up to ten minutes before anybody asks whether the process is alive.
+          # Allows up to ten minutes for recovering a long journal before the liveness probe starts.
           startupProbe:
             httpGet:
               path: /health/live
@@ -82,7 +84,7 @@ spec:
               scheme: HTTPS
             periodSeconds: 5
             failureThreshold: 120
-          # Of the process only, never of its peers.
+          # Checks only this process, never its peers.
           livenessProbe:
             httpGet:
               path: /health/live
@@ -91,7 +93,8 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          # Of this node only: formed, caught up, accepting. Not "is there a quorum": else an outage would empty the service.
+          # Checks only that this node has joined the cluster, has caught up and accepts requests. It does not check
+          # for a quorum, because an outage would then remove all pods from the service.
           readinessProbe:
             httpGet:
               path: /health/ready
@@ -100,8 +103,8 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 3
-          # Memory: what is asked for is what may be used. The heap, and as much again for RocksDB, buffers and threads.
-          # No limit of CPU: a throttled node looks like a failed one.
+          # The memory request equals the limit: the heap, plus the same amount for RocksDB, buffers and threads.
+          # There is no CPU limit, because a throttled node looks like a failed node.
           resources:
             requests:
               cpu: "1"
@@ -131,7 +134,7 @@ spec:
         - name: config
           configMap:
             name: murmur-config
-        # Both secrets are yours to create, see k8s/README.md.
+        # You must create both secrets yourself. See k8s/README.md.
         - name: tls
           secret:
             secretName: murmur-tls
@@ -140,7 +143,7 @@ spec:
           secret:
             secretName: murmur-users
             defaultMode: 0440
-        # RocksDB unpacks its native library there.
+        # RocksDB unpacks its native library into this directory.
         - name: tmp
           emptyDir:
             sizeLimit: 256Mi

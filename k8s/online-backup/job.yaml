@@ -10,7 +10,7 @@ spec:
     spec:
       # 20 hours. A pod that hangs or stays pending would otherwise prevent all later backups.
       activeDeadlineSeconds: 72000
-      # Another attempt does not upload again what the first one has.
+      # A retry skips the data that an earlier attempt has already uploaded.
       backoffLimit: 3
       template:
         spec:

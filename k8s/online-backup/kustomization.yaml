@@ -1,4 +1,4 @@
-# A nightly backup of the running cluster to a volume, and its restore. k8s/README.md says how to set it up.
+# A nightly backup of the running cluster to a volume, and a job to restore it. See k8s/README.md for the setup.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

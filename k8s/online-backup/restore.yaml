@@ -6,7 +6,7 @@ metadata:
   name: murmur-restore
 spec:
   suspend: true
-  # February 31, so that resuming all CronJobs restores nothing.
+  # February 31 never comes, so resuming all CronJobs does not start a restore.
   schedule: "0 0 31 2 *"
   jobTemplate:
     spec:

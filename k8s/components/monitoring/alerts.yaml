@@ -1,4 +1,5 @@
-# What somebody must look at. Why, and what to do: src/docs/metrics.md, src/docs/runbooks.md, src/docs/operations.md.
+# Alerts that need an operator's attention. For their causes and remedies, see src/docs/metrics.md,
+# src/docs/runbooks.md and src/docs/operations.md.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -13,28 +14,28 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $value }} partitions have too few reachable replicas: their writes fail"
+            summary: "{{ $value }} partitions have too few reachable replicas, so writes to them fail"
         - alert: MurmurNodeDoesNotServe
           expr: murmur_ready == 0
           for: 5m
           labels:
             severity: warning
           annotations:
-            summary: "{{ or $labels.pod $labels.instance }} runs and does not serve; its log says why"
+            summary: "{{ or $labels.pod $labels.instance }} is running but not ready. See its log for the reason"
         - alert: MurmurNodeUnreachable
           expr: max by (namespace) (murmur_peers - murmur_peers_reachable) > 0
           for: 1m
           labels:
             severity: warning
           annotations:
-            summary: "a node is down or cut off: bin/murmur status names it"
+            summary: "a node is down or unreachable. Run bin/murmur status to see which one"
         - alert: MurmurReplicaMissing
           expr: max by (namespace) (murmur_partitions_degraded) > 0
           for: 1m
           labels:
             severity: warning
           annotations:
-            summary: "{{ $value }} partitions lack the replica of a lost node: bin/murmur plan says what they wait for"
+            summary: "{{ $value }} partitions are missing a replica after a node was lost. Run bin/murmur plan to see what they are waiting for"
         - alert: MurmurDiskNearlyFull
           expr: murmur_disk_free_bytes < 2 * murmur_disk_reserve_bytes
           for: 5m
@@ -54,7 +55,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ or $labels.pod $labels.instance }} has not held the same as another node for {{ $value | humanizeDuration }}: bin/murmur verify"
+            summary: "{{ or $labels.pod $labels.instance }} has not matched another node's data for {{ $value | humanizeDuration }}. Run bin/murmur verify"
         - alert: MurmurClockWrong
           expr: abs(murmur_clock_lead_seconds) > 0.25
           for: 1m
@@ -68,7 +69,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "there are writes from {{ $value | humanizeDuration }} in the future: most clocks were ahead, or are behind"
+            summary: "some writes have timestamps {{ $value | humanizeDuration }} in the future. Most clocks were ahead then, or are behind now"
         - alert: MurmurCertificateExpires
           expr: murmur_tls_expiry_seconds < 30 * 86400
           for: 1h
@@ -82,14 +83,14 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "the certificate files of {{ or $labels.pod $labels.instance }} do not fit: bin/murmur status says why"
+            summary: "the certificate files of {{ or $labels.pod $labels.instance }} are not usable. Run bin/murmur status for the reason"
         - alert: MurmurClientsRefused
           expr: rate(murmur_redis_connections_rejected_total[5m]) > 0
           for: 5m
           labels:
             severity: warning
           annotations:
-            summary: "{{ or $labels.pod $labels.instance }} refuses connections: there are too many"
+            summary: "{{ or $labels.pod $labels.instance }} rejects new clients because it has too many connections"
     - name: murmur-raft
       rules:
         - alert: MurmurRaftNoLeader
@@ -123,7 +124,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ or $labels.pod $labels.instance }} needs a snapshot of {{ $labels.raft_namespace }} and receives none"
+            summary: "{{ or $labels.pod $labels.instance }} needs a snapshot of {{ $labels.raft_namespace }} but is not receiving one"
             runbook: src/docs/runbooks.md#a-replica-does-not-catch-up
         - alert: MurmurRaftReplicasPaused
           expr: murmur_raft_paused > 0
@@ -131,7 +132,7 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "the Raft and Paxos replicas of {{ or $labels.pod $labels.instance }} take no part: its disk is full or corrupt"
+            summary: "the Raft and Paxos replicas of {{ or $labels.pod $labels.instance }} are paused because its disk is full or corrupt"
             runbook: src/docs/runbooks.md#replicas-are-paused
         - alert: MurmurRaftLogLarge
           expr: murmur_raft_log_bytes > 2 * 1024 * 1024 * 1024
@@ -165,7 +166,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ or $labels.pod $labels.instance }} must fill {{ $value }} Paxos replicas and receives no keys"
+            summary: "{{ or $labels.pod $labels.instance }} must fill {{ $value }} Paxos replicas but is not receiving any keys"
             runbook: src/docs/runbooks.md#a-paxos-replica-is-not-filled
     - name: murmur-backup
       rules:

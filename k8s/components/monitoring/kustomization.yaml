@@ -1,4 +1,4 @@
-# For clusters with the Prometheus operator, and Grafana with its sidecar for dashboards.
+# Adds monitoring. Requires the Prometheus operator, and Grafana with its dashboard sidecar.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:

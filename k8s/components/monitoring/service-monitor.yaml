@@ -1,4 +1,5 @@
-# Each pod speaks of itself, so Prometheus asks them all, ready or not, through the headless service.
+# Each pod reports only its own metrics. Prometheus therefore scrapes all pods, ready or not, through the headless
+# service.
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:

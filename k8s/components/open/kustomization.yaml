@@ -1,4 +1,4 @@
-# Without certificates and users. Name it after components/monitoring.
+# Turns off certificates and users. List this component after components/monitoring.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

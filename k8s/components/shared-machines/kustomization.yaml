@@ -1,4 +1,4 @@
-# For fewer than three machines: nodes share one where they have to, and then the loss of that machine may stop the cluster.
+# For fewer than three machines. Nodes share a machine if necessary, so losing that machine may stop the cluster.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

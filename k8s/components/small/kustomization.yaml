@@ -1,4 +1,4 @@
-# For one small machine: three nodes beside each other that share its fate, with the memory that Murmur takes by default.
+# Runs three nodes on one small machine, with Murmur's default memory settings. If the machine fails, all nodes fail.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 components:

@@ -1,5 +1,5 @@
-# The pods spread evenly over three zones or more, for certain: the loss of a zone is the loss of one replica. A node whose
-# zone is away waits for it, since its volume is there, too.
+# Requires an even spread of the pods over three or more zones, so that losing a zone loses only one replica. If a
+# zone is down, its node waits for the zone to return, because its volume is in that zone.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:
@@ -10,15 +10,15 @@ patches:
       - op: test
         path: /spec/template/spec/topologySpreadConstraints/0/topologyKey
         value: topology.kubernetes.io/zone
-      # Not on a machine that does not say which zone it is in.
+      # Never schedule a pod on a machine that has no zone label.
       - op: replace
         path: /spec/template/spec/topologySpreadConstraints/0/whenUnsatisfiable
         value: DoNotSchedule
-      # With fewer zones a pod waits rather than share one.
+      # With fewer than three zones, a pod stays pending instead of sharing a zone.
       - op: add
         path: /spec/template/spec/topologySpreadConstraints/0/minDomains
         value: 3
-      # A fourth pod shares a zone, so it gets no replicas until "murmur plan zone" has said which one.
+      # A fourth pod shares a zone with another pod, so it gets no replicas until "murmur plan zone" has set its zone.
       - op: add
         path: /spec/template/spec/containers/0/env/-
         value:
