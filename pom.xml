@@ -12,7 +12,8 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
 
-    <!-- Every version is pinned here. src/client/pom.xml repeats those it needs, which ClientPomTest compares. -->
+    <!-- All versions are pinned here. src/client/pom.xml repeats some of them, and ClientPomTest checks that they
+         match. -->
     <scala.binary>2.13</scala.binary>
     <pekko.version>1.7.0</pekko.version>
     <pekko-http.version>1.3.0</pekko-http.version>
@@ -49,25 +50,25 @@
     <jib.version>3.5.2</jib.version>
     <jib-layer-filter.version>0.3.0</jib-layer-filter.version>
 
-    <!-- Time of all entries in archives, so that the same sources make the same bytes. -->
+    <!-- A fixed timestamp for all archive entries, which makes the build reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- bin/murmur needs only the jar: neither the archive nor the client. -->
+    <!-- bin/murmur sets this to skip the archive and the client, because it needs only the jar. -->
     <archive.skip>false</archive.skip>
 
-    <!-- Empty so that a build without a coverage agent can still say @{argLine}. -->
+    <!-- Defined as empty, so that @{argLine} also resolves in a build without a coverage agent. -->
     <argLine/>
-    <!-- What every JVM that runs Murmur's code is given: RocksDB loads a native library, Pekko uses Unsafe. -->
+    <!-- Flags for every JVM that runs Murmur's code: RocksDB loads a native library, and Pekko uses Unsafe. -->
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.flags>
-    <!-- For the unit tests: fewer page faults where Linux grants large pages, and less work for the optimising compiler
-         (C2). The simulations need C2, but with its defaults it spends more time than it saves on most methods. So it
-         waits for twenty times as many calls, inlines less, and does not unroll loops. -->
+    <!-- Flags that speed up the unit tests. Huge pages reduce page faults on Linux. The simulations need the
+         optimizing compiler (C2), but by default it spends more time on most methods than it saves. With these
+         flags it waits for twenty times as many calls, inlines less, and does not unroll loops. -->
     <jvm.quick>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
       -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000
       -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000
       -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500 -XX:FreqInlineSize=100
       -XX:LoopUnrollLimit=0 -XX:LoopOptsCount=5</jvm.quick>
-    <!-- What the formatter and the checks on syntax trees need to see of javac. -->
+    <!-- The javac internals that the formatter and the syntax tree checks need to access. -->
     <javac.exports>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
       --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED
       --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED
@@ -159,7 +160,7 @@
       <version>${picocli.version}</version>
     </dependency>
     <dependency>
-      <!-- Only its compiler is used, which needs no module but java.base. -->
+      <!-- Only LuaJ's compiler is used, which needs no module other than java.base. -->
       <groupId>org.luaj</groupId>
       <artifactId>luaj-jse</artifactId>
       <version>${luaj.version}</version>
@@ -217,7 +218,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Started as a program only: load-tests/run fuzz. -->
+      <!-- Used only as a standalone program, by "load-tests/run fuzz". -->
       <groupId>com.code-intelligence</groupId>
       <artifactId>jazzer</artifactId>
       <version>${jazzer.version}</version>
@@ -230,7 +231,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- The charts of the dashboard, and of the report of load-tests/run full-report. -->
+      <!-- Draws the charts in the dashboard and in the report of "load-tests/run full-report". -->
       <groupId>org.webjars.npm</groupId>
       <artifactId>uplot</artifactId>
       <version>${uplot.version}</version>
@@ -292,8 +293,9 @@
         <version>${maven-compiler.version}</version>
         <executions>
           <execution>
-            <!-- The load harness is compiled with the tests, since integration tests run short versions of it.
-                 So are the client and its examples, which tests need and the server's jar must not contain. -->
+            <!-- The load harness is compiled with the tests, because integration tests run short versions of it.
+                 The client and its examples are compiled here too, because tests need them and the server's jar
+                 must not contain them. -->
             <id>default-testCompile</id>
             <configuration>
               <compileSourceRoots>
@@ -312,7 +314,7 @@
           <compilerArgs>
             <arg>-Xlint:all,-processing,-classfile</arg>
             <arg>-Werror</arg>
-            <!-- A run is too short for C2 to pay off. -->
+            <!-- A compiler run is too short to benefit from C2. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseParallelGC</arg>
             <arg>-J-Xms2g</arg>
@@ -326,15 +328,15 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>${maven-surefire.version}</version>
         <configuration>
-          <!-- One fork: with more, surefire loads the test classes into Maven's own, older JVM to share them out.
-               Tests run in parallel inside it (junit-platform.properties). Metaspace and code cache are large, so that
-               loading and compiling classes cause no full collections. -->
+          <!-- Use one fork. With more forks, Surefire loads the test classes into Maven's own, older JVM to
+               distribute them. Tests run in parallel inside the fork (see junit-platform.properties). Metaspace and
+               code cache are large, so that loading and compiling classes does not cause full collections. -->
           <forkCount>1</forkCount>
           <argLine>@{argLine} ${jvm.flags} ${javac.exports} -Xms2g -Xmx2g -XX:+UseParallelGC ${jvm.quick}
             -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=512m -XX:SweeperThreshold=50
             -XX:+UnlockDiagnosticVMOptions -XX:CompilerDirectivesFile=src/test/resources/compiler-directives.json
             -XX:+DisplayVMOutputToStderr</argLine>
-          <!-- A class of tests that no pattern matches is reported by TestNameCheck. -->
+          <!-- TestNameCheck reports any test class that matches none of these patterns. -->
           <includes>
             <include>**/*Test.java</include>
             <include>**/*Properties.java</include>
@@ -359,8 +361,8 @@
           </execution>
         </executions>
         <configuration>
-          <!-- Tests against real processes, which they wait for most of the time: so three classes run at a time. The
-               longest ones begin first (@Order), so that none of them is left to run alone in the end. -->
+          <!-- Integration tests spend most of their time waiting for real processes, so three classes run at a
+               time. The longest classes start first (@Order), so that none is left running alone at the end. -->
           <forkCount>1</forkCount>
           <argLine>@{argLine} ${jvm.flags} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
           <includes>
@@ -370,7 +372,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- git.properties: the commit that the option "version" names. -->
+        <!-- Generates git.properties, which holds the commit id that the version option prints. -->
         <groupId>io.github.git-commit-id</groupId>
         <artifactId>git-commit-id-maven-plugin</artifactId>
         <version>${git-commit-id.version}</version>
@@ -391,7 +393,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- The licences of everything in the jar, for the archive. -->
+        <!-- Collects the licences of all libraries in the jar, for inclusion in the archive. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>license-maven-plugin</artifactId>
         <version>${license-maven.version}</version>
@@ -414,7 +416,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <version>${maven-jar.version}</version>
         <configuration>
-          <!-- Else a second build would shade the shaded jar, and append reference.conf to itself. -->
+          <!-- Otherwise a second build would shade the shaded jar again, and append reference.conf to itself. -->
           <forceCreation>true</forceCreation>
         </configuration>
       </plugin>
@@ -447,7 +449,7 @@
                   </excludes>
                 </filter>
                 <filter>
-                  <!-- Its command line tools and its engine for javax.script are left out. -->
+                  <!-- Exclude LuaJ's command line tools and its javax.script engine. -->
                   <artifact>org.luaj:luaj-jse</artifact>
                   <excludes>
                     <exclude>lua*.class</exclude>
@@ -464,7 +466,7 @@
                   </includes>
                 </filter>
                 <filter>
-                  <!-- Linux and macOS on 64-bit x86 and ARM stay. -->
+                  <!-- Keep only the native libraries for Linux and macOS on 64-bit x86 and ARM. -->
                   <artifact>org.rocksdb:rocksdbjni</artifact>
                   <excludes>
                     <exclude>librocksdbjni-linux32*</exclude>
@@ -501,7 +503,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- After the shade plugin, which makes the jar. -->
+        <!-- This must come after the shade plugin, which creates the jar. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
         <version>${maven-assembly.version}</version>
@@ -542,7 +544,8 @@
             </configuration>
           </execution>
           <execution>
-            <!-- The client's jars, in target/client. A project that makes a jar cannot have modules, so Maven is run again. -->
+            <!-- Builds the client's jars in target/client. This runs Maven again, because a project with jar
+                 packaging cannot have modules. -->
             <id>client</id>
             <goals>
               <goal>exec</goal>
@@ -561,7 +564,8 @@
             </configuration>
           </execution>
           <execution>
-            <!-- What the start script does once after each build, before tests with limits of time start nodes. -->
+            <!-- Creates the AOT cache, as bin/murmur does after each build. Otherwise a test with a time limit
+                 would have to wait for that when it starts a node. -->
             <id>prepare</id>
             <goals>
               <goal>exec</goal>
@@ -601,13 +605,14 @@
 
   <profiles>
     <profile>
-      <!-- mvn -Pimage -DskipTests package: makes target/murmur-image.tar for "docker load" and registries. -->
+      <!-- "mvn -Pimage -DskipTests package" builds target/murmur-image.tar, for "docker load" or a registry. -->
       <id>image</id>
       <properties>
-        <!-- An image with glibc, such as debian:12-slim, to have a shell and tools beside Murmur. -->
+        <!-- To get a shell and tools in the image, set this to an image with glibc, such as debian:12-slim. -->
         <image.base>scratch</image.base>
         <image.name>murmur:0.1.0</image.name>
-        <!-- Of the machine that builds it, whose Java runtime the image contains; see the profile "arm". -->
+        <!-- The architecture of the build machine, whose Java runtime is copied into the image. See the profile
+             "arm". -->
         <image.architecture>amd64</image.architecture>
       </properties>
       <build>
@@ -689,7 +694,8 @@
                     <file>/lib*/**</file>
                     <mode>755</mode>
                   </permission>
-                  <!-- Written by the user of the container, where no volume is mounted. -->
+                  <!-- The container's user must be able to write to these directories if no volume is mounted
+                       there. -->
                   <permission>
                     <file>/tmp</file>
                     <mode>777</mode>
@@ -702,7 +708,8 @@
               </extraDirectories>
               <container>
                 <user>10001:10001</user>
-                <!-- The heap follows the memory of the container. JDK_JAVA_OPTIONS adds options. -->
+                <!-- The heap size is derived from the container's memory. Add further options with
+                     JDK_JAVA_OPTIONS. -->
                 <entrypoint>
                   <arg>/opt/java/bin/java</arg>
                   <arg>--enable-native-access=ALL-UNNAMED</arg>
@@ -733,7 +740,7 @@
                 </volumes>
               </container>
               <pluginExtensions>
-                <!-- The jar holds everything; jib would add all classes and libraries again. -->
+                <!-- The jar already contains everything, so stop Jib from adding all classes and libraries again. -->
                 <pluginExtension>
                   <implementation>com.google.cloud.tools.jib.maven.extension.layerfilter.JibLayerFilterExtension</implementation>
                   <configuration implementation="com.google.cloud.tools.jib.maven.extension.layerfilter.Configuration">

@@ -14,7 +14,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- The server's build tests the client, so these are its versions. ClientPomTest compares them. -->
+    <!-- These versions must match the server's build, which runs the client's tests. ClientPomTest checks that. -->
     <netty.version>4.2.20.Final</netty.version>
     <caffeine.version>3.3.1</caffeine.version>
     <jackson.version>2.21.6</jackson.version>
@@ -35,7 +35,7 @@
   </properties>
 
   <dependencies>
-    <!-- The jar contains its own copy of Netty. "optional" keeps these off the class path of programs. -->
+    <!-- The jar contains its own copy of Netty. "optional" keeps these artifacts off the application's class path. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-buffer</artifactId>
@@ -110,13 +110,15 @@
         </includes>
       </resource>
     </resources>
-    <!-- The examples take the place of tests: they are compiled against the client alone, and stay out of its jars. -->
+    <!-- The examples are configured as test sources, so they compile against only the client and stay out of its
+         jars. -->
     <testSourceDirectory>../examples/java</testSourceDirectory>
     <testOutputDirectory>${project.build.directory}/examples</testOutputDirectory>
 
     <plugins>
       <plugin>
-        <!-- The classes are for Java 17, but its javadoc cannot read Markdown comments. -->
+        <!-- The classes target Java 17, but a newer JDK is needed because Java 17's javadoc cannot read Markdown
+             comments. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>${maven-toolchains.version}</version>
@@ -150,7 +152,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- The tests need nodes, so the server's build runs them. -->
+        <!-- The client's tests need running nodes, so the server's build runs them. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>${maven-surefire.version}</version>
@@ -176,7 +178,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- Frameworks pin their own version of Netty, and 4.1 and 4.2 cannot share a class path. -->
+        <!-- Netty is shaded because frameworks pin their own version, and 4.1 and 4.2 cannot share a class path. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <version>${maven-shade.version}</version>
@@ -188,7 +190,8 @@
           </execution>
         </executions>
         <configuration>
-          <!-- The server's build installs this file as it is, so both builds install the same dependencies. -->
+          <!-- The server's build installs this file unchanged. Without a reduced POM, both builds declare the same
+               dependencies. -->
           <createDependencyReducedPom>false</createDependencyReducedPom>
           <artifactSet>
             <includes>
@@ -204,7 +207,8 @@
           </relocations>
           <filters>
             <filter>
-              <!-- Netty's other metadata names the original classes. Vulnerability scanners read META-INF/maven. -->
+              <!-- Keep META-INF/maven for vulnerability scanners. Drop Netty's other metadata, which names the
+                   unshaded classes. -->
               <artifact>io.netty:*</artifact>
               <includes>
                 <include>io/netty/**</include>
@@ -252,7 +256,7 @@
         <version>${maven-install.version}</version>
       </plugin>
       <plugin>
-        <!-- dependency:build-classpath, for src/examples/run. -->
+        <!-- src/examples/run uses the goal dependency:build-classpath. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <version>${maven-dependency.version}</version>

@@ -1,5 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- What target/murmur-VERSION.tar.gz holds. Folders are those of the repository, so that links between documents work. -->
+<!-- The contents of target/murmur-VERSION.tar.gz. Its directories match the repository, so that links between
+     documents work. -->
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0"
           xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
           xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 http://maven.apache.org/xsd/assembly-2.2.0.xsd">
