@@ -3,8 +3,9 @@ package io.murmur.actor;
 import io.murmur.cluster.membership.TimeOfDay;
 import io.murmur.machine.Now;
 
-/// The clock for expiry: it follows the clocks of most members, see [TimeOfDay]. Thread-safe: membership updates it,
-/// all others read it.
+/// The clock that key expiry uses. It follows the clocks of the majority of members, see [TimeOfDay].
+///
+/// Thread-safe: the membership actor updates it, and any thread may read it.
 public final class ClusterClock implements NodeClock {
 
     private volatile TimeOfDay time = TimeOfDay.own(SYSTEM.now());
@@ -29,7 +30,7 @@ public final class ClusterClock implements NodeClock {
         return time.unsureMillis();
     }
 
-    /// The time to which lifetimes are added, see [TimeOfDay#latestMillis].
+    /// Returns the time to which a key's time to live is added, see [TimeOfDay#latestMillis].
     public long latestMillis() {
         return time.latestMillis(System.nanoTime(), System.currentTimeMillis());
     }

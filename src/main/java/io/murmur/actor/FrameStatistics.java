@@ -37,7 +37,7 @@ public final class FrameStatistics {
         linked.increment();
     }
 
-    /// Counts a frame that was dropped because too much data was waiting for its destination.
+    /// Counts a frame that was dropped because too much data was already queued for its destination.
     public void crowdedOut() {
         crowdedOut.increment();
     }
@@ -58,7 +58,7 @@ public final class FrameStatistics {
         dropped.getOrDefault(reason, unaddressed).increment();
     }
 
-    /// Counts messages that were dropped because their destination has not introduced itself to this process.
+    /// Counts messages that were dropped because this process does not know their destination yet.
     public void unaddressed(int messages) {
         unaddressed.add(messages);
     }

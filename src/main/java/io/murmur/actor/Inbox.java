@@ -32,13 +32,13 @@ public final class Inbox<C> {
         this(capacity, _ -> 0);
     }
 
-    /// @param weight the memory that a command keeps in use, in bytes, see [#bytes]
+    /// @param weight returns the number of bytes that a command keeps in memory, see [#bytes]
     public Inbox(int capacity, ToLongFunction<? super C> weight) {
         this.capacity = capacity;
         this.weight = weight;
     }
 
-    /// Sets how the owner is woken, and wakes it for the commands that already wait.
+    /// Sets the callback that wakes the owner, and calls it once for the commands that are already queued.
     public void attach(Runnable ownerWake) {
         wake = ownerWake;
         woken.set(true);
@@ -52,8 +52,9 @@ public final class Inbox<C> {
         return offer(command, waiting);
     }
 
-    /// Adds a command before all that were added by [#offer]. Meant for commands that complete work: if they waited
-    /// behind commands that start work, more and more work would be in progress.
+    /// Adds a command ahead of all commands that were added by [#offer]. Use it for commands that complete work,
+    /// such as replies. If they waited behind commands that start work, the amount of work in progress would keep
+    /// growing.
     public boolean offerFirst(C command) {
         return offer(command, first);
     }
@@ -75,8 +76,9 @@ public final class Inbox<C> {
         }
     }
 
-    /// Passes at most `max` commands to `handler`. Those of [#offerFirst] come first; otherwise the commands of each
-    /// sender keep their order. If commands are left, or arrive meanwhile, the owner is woken again.
+    /// Passes at most `max` commands to `handler`. Commands from [#offerFirst] come first. Apart from that, the
+    /// commands of each sender keep their order. If commands remain, or arrive in the meantime, the owner is woken
+    /// again.
     public void drain(int max, Consumer<? super C> handler) {
         drainWhile(max, command -> {
             handler.accept(command);
@@ -92,16 +94,17 @@ public final class Inbox<C> {
         wakeIfAnyWaits();
     }
 
-    /// Like [#drain], but the owner is not woken again until it calls [#release], because it is busy with this batch.
+    /// Works like [#drain], but does not wake the owner again until it calls [#release]. The owner uses this while
+    /// it is busy with the batch.
     ///
-    /// @param handler returns whether it accepts more
+    /// @param handler returns whether it accepts more commands
     public void drainAndHold(int max, Predicate<? super C> handler) {
         woken.set(true);
         take(max, handler);
     }
 
-    /// The owner is free again. If commands wait, it is woken after the other actors that are due; more commands for
-    /// its next batch may arrive until then.
+    /// Marks the owner as free again. If commands are queued, the owner is woken. It runs after the other actors
+    /// that are already scheduled, so more commands can join its next batch until then.
     public void release() {
         woken.set(false);
         wakeIfAnyWaits();
@@ -127,12 +130,12 @@ public final class Inbox<C> {
         }
     }
 
-    /// Memory that the waiting commands keep in use, in bytes.
+    /// Returns the number of bytes that the queued commands keep in memory.
     public long bytes() {
         return bytes.get();
     }
 
-    /// Number of waiting commands.
+    /// Returns the number of queued commands.
     public int size() {
         return size.get();
     }

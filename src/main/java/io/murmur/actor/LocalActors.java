@@ -9,18 +9,19 @@ public interface LocalActors {
 
     /// Passes `message` to the actor that handles its type.
     ///
-    /// @param from the node that sent it, possibly this one
-    /// @param timing of a request, how long its sender waits: afterwards it is dropped. Of a reply, how long the
-    ///     request took
-    /// @return false if that actor's inbox is full; then the message was not accepted, see [Overload]
+    /// @param from the node that sent the message, which may be this node
+    /// @param timing for a request, how long its sender waits before the request may be dropped; for a reply, how
+    ///     long the request took
+    /// @return false if the message was rejected because the actor's inbox is full, see [Overload]
     boolean deliver(NodeId from, Message message, Timing timing);
 
-    /// Whether reads from disk should pause, because the objects read before have not been processed yet.
+    /// Returns whether reads from disk should pause, because the objects that were read earlier have not been
+    /// processed yet.
     default boolean isBehind() {
         return false;
     }
 
-    /// Passes on a message that must be handled however long it has to wait.
+    /// Delivers a message that has no deadline.
     default boolean deliver(NodeId from, Message message) {
         return deliver(from, message, Timing.NONE);
     }

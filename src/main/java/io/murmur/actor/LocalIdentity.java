@@ -7,8 +7,8 @@ import io.murmur.leaderless.version.HybridTime;
 import io.murmur.wire.FrameHeader;
 import org.jspecify.annotations.Nullable;
 
-/// The identity of this process, which every frame it sends contains. The cluster is known once it is formed.
-/// Thread-safe.
+/// The identity of this process, which is part of every frame that it sends. The cluster id is known only after the
+/// cluster has formed. Thread-safe.
 public final class LocalIdentity {
 
     private final Peer self;
@@ -31,7 +31,7 @@ public final class LocalIdentity {
         return self;
     }
 
-    /// The node's cluster; [ClusterId#NONE] while it has none.
+    /// Returns the id of the node's cluster, or [ClusterId#NONE] if the node has not joined one yet.
     public ClusterId cluster() {
         return cluster;
     }
@@ -40,14 +40,14 @@ public final class LocalIdentity {
         return settingsVersion;
     }
 
-    /// The node's monotonic clock.
+    /// Returns the time of the node's monotonic clock.
     long nanos() {
         return clock.nanos();
     }
 
-    /// The header of a frame that is sent now.
+    /// Returns the header for a frame that is about to be sent.
     ///
-    /// @param target null for a heartbeat to an address whose process is not known yet
+    /// @param target the receiver, or null for a heartbeat to an address whose process is not known yet
     public FrameHeader header(@Nullable Peer target) {
         return new FrameHeader(
                 cluster,

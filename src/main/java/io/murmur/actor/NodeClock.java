@@ -2,7 +2,7 @@ package io.murmur.actor;
 
 import io.murmur.machine.Now;
 
-/// The clock from which actors take the time that they pass to state machines. Safe to call from any thread.
+/// The clock that actors read in order to pass the time to their state machines. May be called from any thread.
 @FunctionalInterface
 public interface NodeClock {
 
@@ -20,7 +20,7 @@ public interface NodeClock {
 
     Now now();
 
-    /// Only the monotonic time.
+    /// Returns only the monotonic time.
     default long nanos() {
         return now().nanos();
     }

@@ -13,14 +13,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Collects the messages of one actor to other nodes while it handles a batch, and then sends one frame to each
-/// destination. Messages to the actor's own node are delivered at once.
+/// Collects the messages that one actor sends to other nodes while it handles a batch, and then sends one frame to
+/// each destination. Messages to the actor's own node are delivered immediately.
 ///
-/// Not thread-safe: each actor has its own. A message to a node that has not introduced itself is dropped and
-/// counted. Protocols must repeat important messages.
+/// A message to a node that has not introduced itself to this process is dropped and counted. Protocols must
+/// therefore resend important messages.
+///
+/// Not thread-safe: each actor has its own outbox.
 public final class Outbox {
 
-    /// What all outboxes of a node share.
+    /// The dependencies that all outboxes of a node share.
     public record Ways(
             LocalIdentity localIdentity,
             LocalActors local,
@@ -28,8 +30,8 @@ public final class Outbox {
             LargeMessageSender largeMail,
             FrameStatistics statistics) {
 
-        /// The incarnation to which messages for a node are addressed; 0 while the node has not introduced
-        /// itself.
+        /// Returns the incarnation to which messages for `node` are addressed, or 0 if that node has not
+        /// introduced itself yet.
         public long incarnationOf(NodeId node) {
             PeerDirectory.Entry entry = peers.find(node);
             return node.equals(localIdentity.self().node())
@@ -46,7 +48,7 @@ public final class Outbox {
 
     /// A message that waits to be sent.
     ///
-    /// @param asked for a reply, the times of its request; else null
+    /// @param asked the timing of the request if the message is a reply, otherwise null
     private record QueuedMessage(
             Message message, int waitsMillis, @Nullable Asked asked) {}
 
@@ -61,7 +63,7 @@ public final class Outbox {
         this.encoder = new FrameEncoder(limits);
     }
 
-    /// Sends a message that must be handled however late it arrives.
+    /// Sends a message that has no deadline: the receiver handles it however late it arrives.
     public void send(NodeId to, Message message) {
         send(to, message, Outputs.NO_DEADLINE);
     }
@@ -71,7 +73,7 @@ public final class Outbox {
         post(to, new QueuedMessage(message, waitsMillis, null));
     }
 
-    /// Sends a reply, which also reports how long the request waited and was processed here.
+    /// Sends a reply. The reply also reports how long the request was queued and processed on this node.
     public void answer(NodeId to, Message message, Asked asked) {
         post(to, new QueuedMessage(message, Outputs.NO_DEADLINE, asked));
     }

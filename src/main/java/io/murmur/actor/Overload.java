@@ -9,12 +9,13 @@ import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.machine.Message;
 import org.jspecify.annotations.Nullable;
 
-/// Replies to requests that an overloaded actor did not accept.
+/// Builds the replies to requests that an overloaded actor has rejected.
 public final class Overload {
 
     private Overload() {}
 
-    /// The reply to a message that was not accepted. It means "surely not executed". Null if nobody waits for a reply.
+    /// Returns the reply to a rejected message, or null if the sender expects no reply. The reply tells the sender
+    /// that the request was certainly not executed.
     public static @Nullable Message refusalOf(Message message) {
         return switch (message) {
             case ReplicaRequest request ->

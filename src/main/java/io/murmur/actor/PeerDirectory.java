@@ -9,14 +9,16 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The other nodes: their addresses, and the incarnation and process start that were last heard from. Membership
-/// replaces all entries at once; every outbox reads them. Thread-safe.
+/// The directory of the other nodes. For each node it holds a way to send frames, and the incarnation and process
+/// that last contacted this node.
+///
+/// Thread-safe: the membership code replaces all entries at once, and every [Outbox] reads them.
 public final class PeerDirectory {
 
     /// A node to which messages can be sent.
     ///
-    /// @param mailbox sends frames to the node, and stays the same when its process is replaced. It neither blocks
-    ///     nor throws; frames may be lost on the way
+    /// @param mailbox sends frames to the node, and stays the same when the node restarts. It neither blocks nor
+    ///     throws. Frames may be lost in transit
     public record Entry(Peer peer, Consumer<Frame> mailbox) {}
 
     private volatile Map<NodeId, Entry> entries = Collections.emptyMap();
@@ -25,12 +27,12 @@ public final class PeerDirectory {
         entries = Collections.unmodifiableMap(new TreeMap<>(known));
     }
 
-    /// The entry of a node; null while the node has not introduced itself to this process.
+    /// Returns the entry of `node`, or null if that node has not introduced itself to this process yet.
     public @Nullable Entry find(NodeId node) {
         return entries.get(node);
     }
 
-    /// Whether membership has accepted this process of its node.
+    /// Returns whether `process` is the process that membership currently accepts for its node.
     public boolean isCurrent(Peer process) {
         Entry entry = entries.get(process.node());
         return entry != null && entry.peer().boot() == process.boot();

@@ -16,8 +16,8 @@ public final class ThreadPriority {
 
     private static final Logger LOG = LoggerFactory.getLogger(ThreadPriority.class);
 
-    /// Gives a thread a tenth of the CPU time of a normal one. That is enough for other work that waits for it to
-    /// proceed.
+    /// The nice value. It gives a thread a tenth of the CPU time of a normal thread, which is enough to avoid
+    /// stalling work that depends on the thread.
     private static final int NICE = 10;
 
     private static final int PRIO_PROCESS = 0;

@@ -21,7 +21,7 @@ public final class Ticks<C> {
         this.every = every;
     }
 
-    /// A tick has arrived. The next one comes only after another [#keep].
+    /// Records that a tick has arrived. The next tick is scheduled only by another call of [#keep].
     public void came() {
         coming = false;
     }

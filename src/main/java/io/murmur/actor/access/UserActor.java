@@ -21,7 +21,8 @@ import org.apache.pekko.actor.typed.javadsl.AbstractMatchingBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/// Compares the users of this node with those of other nodes. Owns the [UserExchange].
+/// The actor that keeps this node's users in sync with those of the other nodes. It owns the [UserExchange] state
+/// machine.
 public final class UserActor extends AbstractMatchingBehavior<UserActor.Command> {
 
     private static final int BATCH_MAX = 64;
@@ -30,12 +31,13 @@ public final class UserActor extends AbstractMatchingBehavior<UserActor.Command>
         /// A message from another node.
         record TakeMessage(NodeId from, UserMessage message) implements Command {}
 
-        /// Tell all members that a command has changed a user on this node.
+        /// Notifies all members that a command has changed a user on this node.
         record TellChange() implements Command {}
 
-        /// Learn what these members know, before this node accepts clients. Only one such command may be sent.
+        /// Compares the users with those of `members`, before this node accepts clients. This command may be
+        /// sent only once.
         ///
-        /// @param compared completed when all of them have answered
+        /// @param compared completed when all of these members have replied
         record CompareWith(List<NodeId> members, CompletableFuture<Void> compared) implements Command {
             public CompareWith {
                 members = List.copyOf(members);
@@ -50,11 +52,11 @@ public final class UserActor extends AbstractMatchingBehavior<UserActor.Command>
 
     private sealed interface Private extends Command {}
 
-    /// What the actor needs.
+    /// The dependencies of the actor.
     ///
-    /// @param every length of a round
-    /// @param users the current users of this node
-    /// @param learn takes over users with newer changes. It may block until they are on the disk
+    /// @param every the interval between two rounds
+    /// @param users returns the current users of this node
+    /// @param learn applies newer user changes from another node. It may block until they are on disk
     public record Supplies(
             UserExchange machine,
             Duration every,

@@ -1,4 +1,4 @@
-/// The users of a node, kept the same as those of the other nodes.
+/// Keeps the users of a node in sync with those of the other nodes.
 ///
 /// [io.murmur.actor.access.UserActor] runs a [io.murmur.access.exchange.UserExchange].
 @NullMarked

@@ -12,13 +12,15 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Answers what nodes, this one included, ask about the data of this node. Reads pages of the table, which may block.
+/// Replies to requests about this node's data, such as those of anti-entropy and audits. The requests come from any
+/// node, including this one. Reads pages of the table, which may block.
 public final class Answers {
 
-    /// Where the answers come from.
+    /// The sources from which replies are built.
     ///
-    /// @param holdings the table, for scans; what they read is not cached
-    /// @param missed the table, for events that others lack: adjacent rows in another order
+    /// @param holdings the table as scans read it, without filling the cache
+    /// @param missed the table as it is read for events that other replicas lack. These reads visit adjacent rows,
+    ///     but not in key order
     public record Sources(LaneSurveys lanes, Holdings holdings, Holdings missed) {}
 
     private final Responder responder;
@@ -26,7 +28,7 @@ public final class Answers {
     private final Restoring restoring;
     private final Surroundings node;
 
-    /// @param restoring is told of damage that is found on the way
+    /// @param restoring is notified of corrupt rows that are found while a reply is built
     public Answers(Responder responder, Sources sources, Restoring restoring, Surroundings node) {
         this.responder = responder;
         this.sources = sources;
@@ -34,9 +36,10 @@ public final class Answers {
         this.node = node;
     }
 
-    /// Answers a request, or asks the lanes first.
+    /// Replies to a request directly, or first sends a [Survey] to the lanes if the reply depends on their state.
     ///
-    /// @param surveyed called on another thread with what the lanes say, to be passed to [#answer] by the actor
+    /// @param surveyed called on another thread with the result of the survey. The actor must pass that result to
+    ///     [#answer]
     void asked(NodeId from, SyncRequest request, Consumer<SurveyAnswer> surveyed) {
         Survey survey = responder.surveyFor(request, node.cluster().get());
         if (!from.equals(node.self()) && !node.mayTell().getAsBoolean()) {
@@ -48,7 +51,9 @@ public final class Answers {
         }
     }
 
-    /// @param finding what the lanes say; null if they were not asked
+    /// Builds and sends the reply to `request`.
+    ///
+    /// @param finding the result of the survey, or null if the request needed none
     void answer(NodeId to, SyncRequest request, @Nullable SurveyAnswer finding) {
         Holdings holdings = request instanceof SyncRequest.SendMissing ? sources.missed() : sources.holdings();
         SyncReply answer = responder.answer(request, finding, holdings);

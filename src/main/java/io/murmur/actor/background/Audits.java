@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
-/// Runs the audits that clients of this node have requested.
+/// Runs the audits (`murmur verify` and `murmur explain`) that clients of this node have requested.
 public final class Audits {
 
     private static final int RUNNING_MAX = 4;
@@ -38,7 +38,7 @@ public final class Audits {
     private record Running<R>(
             PeerInquiry<R> inquiry, CompletableFuture<R> report, long untilNanos, AtomicBoolean told) {
 
-        /// Completes the future on another thread, since the receiver creates a document from the result.
+        /// Completes the future on another thread, because its callback builds a document from the result.
         void tell() {
             told.set(true);
             R found = inquiry.report();
@@ -73,7 +73,7 @@ public final class Audits {
     private <R> void start(Function<Correlations, PeerInquiry<R>> inquiries, CompletableFuture<R> report) {
         if (running.size() >= RUNNING_MAX) {
             report.completeExceptionally(
-                    new AuditRefused("this node already does this for " + RUNNING_MAX + " others; try again later"));
+                    new AuditRefused("this node is already running " + RUNNING_MAX + " audits; try again later"));
             return;
         }
         Now now = clock.now();

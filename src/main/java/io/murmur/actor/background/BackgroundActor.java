@@ -24,11 +24,11 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/// Does the work of a node that no client waits for. Each of its [Jobs] does one part of it; the actor passes them
-/// what arrives, and the time.
+/// The actor that runs the background work of leaderless replicas, such as anti-entropy, purging and scrub. It passes
+/// incoming messages and timer ticks to its [Jobs].
 ///
-/// It is one actor, so that the jobs take turns, and the node wakes once for all of them. Their state is not
-/// persistent; after a restart, each begins again.
+/// All jobs share one actor, so that they take turns and an idle node wakes up only once for all of them. Their state
+/// is not persistent: each job starts from the beginning after a restart.
 public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundActor.Command> {
 
     private static final int BATCH_MAX = 64;
@@ -40,20 +40,20 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
         /// A message from another node, or from this one.
         record TakeSync(NodeId from, SyncMessage message) implements Command {}
 
-        /// A replica answered a request of one of the jobs.
+        /// A replica has replied to a request from one of the jobs.
         record TakeReply(NodeId from, ReplicaReply reply) implements Command {}
 
         /// A replica of this node reports a key that was deleted or will expire, or writes that others should fetch.
         record TakeNotice(ReplicaNotice notice) implements Command {}
 
-        /// Check whether replicas hold the same data.
+        /// Checks whether replicas hold the same data.
         ///
-        /// @param report completed in any case, possibly with [AuditRefused]
+        /// @param report always completed, possibly with [AuditRefused]
         record Verify(AuditPlan plan, CompletableFuture<AuditReport> report) implements Command {}
 
-        /// Ask the replicas of a key what they know of it.
+        /// Asks the replicas of a key for their state of that key.
         ///
-        /// @param report completed in any case, possibly with [AuditRefused]
+        /// @param report always completed, possibly with [AuditRefused]
         record Explain(Key key, AuditPlan plan, CompletableFuture<KeyReport> report) implements Command {}
 
         /// The partition map has changed.
@@ -69,7 +69,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
 
     private sealed interface Private extends Command {}
 
-    /// What is done in the background. None of it is shared with another actor.
+    /// The background jobs. Only this actor uses them.
     public record Jobs(
             Exchanges exchanges,
             Pulls pulls,

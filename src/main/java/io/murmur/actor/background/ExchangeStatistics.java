@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
-/// Statistics of exchanges, and when this node and each peer last held the same data in each partition. Written by the
-/// exchange actor, read by any thread.
+/// Statistics of anti-entropy exchanges. They include, for each peer and partition, when this node and the peer last
+/// held the same data. Written by the background actor, and read by any thread.
 public final class ExchangeStatistics {
 
     private static final double NANOS_PER_SECOND = 1e9;
@@ -32,7 +32,8 @@ public final class ExchangeStatistics {
         follow(shared);
     }
 
-    /// The partitions shared with each peer are these now. For new ones the time begins now.
+    /// Updates the partitions that this node shares with each peer. The agreement age of a new partition starts at
+    /// 0.
     public synchronized void follow(Map<NodeId, int[]> shared) {
         long now = nanoClock.getAsLong();
         Map<NodeId, Map<Integer, Long>> before = new TreeMap<>(agreedNanos);
@@ -45,7 +46,7 @@ public final class ExchangeStatistics {
         });
     }
 
-    /// Counts what an exchange, or the filling of a replica, has come to.
+    /// Records a result of an exchange, or of filling a new replica.
     public synchronized void note(ExchangeNotice notice) {
         switch (notice) {
             case ExchangeNotice.Agreed(var peer, var partitions) -> {
@@ -68,38 +69,39 @@ public final class ExchangeStatistics {
         }
     }
 
-    /// Exchanges that ended normally.
+    /// Returns the number of exchanges that ended normally.
     public long ended() {
         return ended.sum();
     }
 
-    /// Exchanges that failed.
+    /// Returns the number of exchanges that failed.
     public long givenUp() {
         return givenUp.sum();
     }
 
-    /// Partitions that differed at the beginning of an exchange, summed over all exchanges.
+    /// Returns the number of partitions that differed at the start of an exchange, summed over all exchanges.
     public long differing() {
         return differing.sum();
     }
 
-    /// Objects fetched because clocks showed that they were missing.
+    /// Returns the number of objects that were fetched because partition clocks showed that they were missing.
     public long fetchedByClocks() {
         return fetchedByClocks.sum();
     }
 
-    /// Objects fetched because Merkle trees showed a difference that clocks did not explain.
+    /// Returns the number of objects that were fetched because Merkle trees showed a difference that the clocks did
+    /// not explain.
     public long fetchedByTrees() {
         return fetchedByTrees.sum();
     }
 
-    /// Total size of fetched objects.
+    /// Returns the total size of the fetched objects.
     public long fetchedBytes() {
         return fetchedBytes.sum();
     }
 
-    /// Time since this node and `peer` last held the same data in a partition, the maximum over all partitions; since
-    /// the start, if they never did.
+    /// Returns the longest time for which any shared partition has not been found equal on this node and `peer`. If
+    /// a partition was never found equal, the time counts from the start.
     public synchronized double agreementAgeSeconds(NodeId peer) {
         long now = nanoClock.getAsLong();
         long oldest = 0;
@@ -110,7 +112,7 @@ public final class ExchangeStatistics {
         return oldest / NANOS_PER_SECOND;
     }
 
-    /// The maximum of [#agreementAgeSeconds] over all peers.
+    /// Returns the maximum of [#agreementAgeSeconds] over all peers.
     public synchronized double agreementAgeSeconds() {
         double oldest = 0;
         for (NodeId peer : agreedNanos.keySet()) {

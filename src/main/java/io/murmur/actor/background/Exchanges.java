@@ -13,16 +13,19 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Anti-entropy: compares what this node holds with one other node after another, and fetches what is missing.
+/// The anti-entropy job. It runs the [ExchangeMachine], which compares this node's data with one peer at a time and
+/// fetches what is missing.
 public final class Exchanges {
 
     private static final Logger LOG = LoggerFactory.getLogger(Exchanges.class);
 
-    /// What an exchange is told and tells.
+    /// The callbacks that connect the job to the rest of the node.
     ///
-    /// @param sourcesNeeded with how many peers this node must catch up because it lost data; 0 if it lost none
-    /// @param changes changes whenever this node's replicas or the set of reachable nodes do
-    /// @param listener called on the actor's thread with all notices; must not throw
+    /// @param sourcesNeeded returns the number of peers with which this node must catch up because it lost data, or
+    ///     0 if it lost none
+    /// @param changes returns a number that changes whenever this node's replicas or the set of reachable nodes
+    ///     change
+    /// @param listener called on the actor's thread with every notice; must not throw
     public record Ties(IntSupplier sourcesNeeded, LongSupplier changes, Consumer<ExchangeNotice> listener) {}
 
     private final ExchangeMachine machine;
@@ -32,7 +35,7 @@ public final class Exchanges {
     private final Surroundings node;
     private final Protocol<ExchangeInput, ExchangeNotice> protocol;
 
-    /// @param purging is told with whom this node agrees
+    /// @param purging is notified when this node holds the same data as a peer
     public Exchanges(
             ExchangeMachine machine, ExchangeStatistics statistics, Ties ties, Purging purging, Surroundings node) {
         this.machine = machine;
@@ -43,7 +46,9 @@ public final class Exchanges {
         this.protocol = new Protocol<>(machine, node, ExchangeNotice.class, this::note);
     }
 
-    /// A node that lacks data answers only others that lack data, too: it may hold purged keys.
+    /// Handles a peer's announcement. A complete node ignores a peer that does not count as reachable, such as a
+    /// peer that lacks data, because that peer may still hold purged keys. A node that lacks data itself accepts
+    /// every announcement.
     void announced(NodeId from, SyncMessage.Announced announcement) {
         if (!node.isSource().getAsBoolean() || node.cluster().get().isReachable(from)) {
             protocol.on(new ExchangeInput.Announced(from, announcement));

@@ -12,22 +12,23 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// Copies the partitions that come to this node, and tells how far its moves are.
+/// The job that copies the data of partitions that move to this node. It also reports the progress of this node's
+/// moves.
 public final class Filling {
 
-    /// How far the moves of this node are in namespaces without a leader.
+    /// The progress of this node's moves in leaderless namespaces.
     ///
-    /// @param emptyEpoch the last epoch in which it kept nothing for others
+    /// @param emptyEpoch the last epoch in which this node stored no data for other nodes
     public record Progress(Moves.Done done, long emptyEpoch) {
 
         public static final Progress NONE =
                 new Progress(new Moves.Done(Collections.emptyMap(), Collections.emptyMap()), 0);
     }
 
-    /// What it is told and tells.
+    /// The callbacks that connect the job to the rest of the node.
     ///
-    /// @param catchesUpAll whether this node has to catch up in all its partitions
-    /// @param listener called on the actor's thread with all notices; must not throw
+    /// @param catchesUpAll returns whether this node has to catch up in all its partitions
+    /// @param listener called on the actor's thread with every notice; must not throw
     /// @param progress called after each tick
     public record Ties(BooleanSupplier catchesUpAll, Consumer<ExchangeNotice> listener, Consumer<Progress> progress) {}
 
@@ -64,7 +65,7 @@ public final class Filling {
         ties.progress().accept(new Progress(done, handoff.emptyEpoch()));
     }
 
-    /// Whether it waits for a peer, or for its budget.
+    /// Returns whether the job is waiting for a peer or for its rate limit.
     boolean isBusy() {
         return machine.isBusy();
     }

@@ -11,7 +11,7 @@ public final class HandoffStatistics {
         handedOff.add(keys);
     }
 
-    /// Keys that were kept here until their replicas had them.
+    /// Returns the number of keys that this node stored as a fallback node and has delivered to their replicas.
     public long handedOffSoFar() {
         return handedOff.sum();
     }

@@ -10,14 +10,14 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Hinted handoff: brings home what this node keeps for replicas that were away.
+/// The hinted handoff job. It delivers the writes that this node has stored for unreachable replicas.
 public final class Handoffs {
 
     private static final Logger LOG = LoggerFactory.getLogger(Handoffs.class);
 
     private final HandoffStatistics statistics;
     private final Protocol<HandoffInput, HandoffNotice> protocol;
-    /// The last reason why a partition could not be handed off. Each reason is logged once.
+    /// For each partition, the last reason why its handoff failed. A reason is logged only when it changes.
     private final TreeMap<Integer, String> deferred = new TreeMap<>();
 
     public Handoffs(HandoffMachine machine, HandoffStatistics statistics, Surroundings node) {
@@ -42,13 +42,12 @@ public final class Handoffs {
             case HandoffNotice.HandedOff(var partition, var keys) -> {
                 deferred.remove(partition);
                 statistics.handedOff(keys);
-                LOG.info("The replicas of partition {} hold {} keys that were kept here for them", partition, keys);
+                LOG.info("Hinted handoff of partition {} has delivered {} keys to its replicas", partition, keys);
             }
             case HandoffNotice.Deferred(var partition, var why) -> {
                 if (!why.equals(deferred.put(partition, why))) {
                     LOG.warn(
-                            "What is kept here of partition {} is not brought home to its replicas yet: {}. It is"
-                                    + " tried again",
+                            "Hinted handoff of partition {} is not complete yet: {}. It will be retried",
                             partition,
                             why);
                 }

@@ -11,7 +11,8 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Sends surveys to the lanes of this node, and combines their answers. Thread-safe.
+/// Sends a [Survey], which is a query about the state of replicas, to the lanes of this node, and combines their
+/// results. Thread-safe.
 public final class LaneSurveys {
 
     private final List<Inbox<LaneActor.Command>> lanes;
@@ -21,10 +22,10 @@ public final class LaneSurveys {
         this.lanes = List.copyOf(lanes);
     }
 
-    /// Asks all lanes with one of the partitions.
+    /// Sends `survey` to every lane that owns one of its partitions.
     ///
-    /// @param answer called at most once, on a lane's thread; never if a lane takes no more requests, or cannot
-    ///     read
+    /// @param answer called at most once, on a lane's thread. It is not called if a lane's inbox is full, or if a
+    ///     lane cannot read its data
     void ask(Survey survey, Consumer<SurveyAnswer> answer) {
         List<Inbox<LaneActor.Command>> asked = new ArrayList<>();
         for (Integer partition : survey.partitions()) {
@@ -33,7 +34,7 @@ public final class LaneSurveys {
                 asked.add(lane);
             }
         }
-        // If no lane is asked, answer at once.
+        // A survey without partitions still needs a result, so the first lane provides it.
         if (asked.isEmpty()) {
             asked.add(lanes.getFirst());
         }
@@ -43,9 +44,10 @@ public final class LaneSurveys {
         }
     }
 
-    /// Computes a digest of clocks and rows of the replicas of some partitions. It is equal for equal replicas.
+    /// Computes a digest of the clocks and rows of this node's replicas of `partitions`. Equal replicas have equal
+    /// digests.
     ///
-    /// @param sum called like the answer of a survey
+    /// @param sum receives the digest, under the same conditions as the callback of [#ask]
     public void sum(List<Integer> partitions, LongConsumer sum) {
         ask(new Survey.OfPartitions(partitions), finding -> {
             if (finding instanceof SurveyAnswer.OfItems(var items, _)) {

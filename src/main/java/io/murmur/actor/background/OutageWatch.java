@@ -14,9 +14,10 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/// Records the outages between this node and others. Informed by membership, exchanges and lanes; read by any thread.
+/// Records the outages between this node and other nodes in an [OutageLog]. Membership, anti-entropy and the lanes
+/// report events to it, and any thread may read it.
 ///
-/// Without an outage, a change of a row costs no more than a look at an empty set.
+/// While there is no outage, a row change costs only one check of an empty set.
 public final class OutageWatch {
 
     private final NodeId self;
@@ -26,14 +27,14 @@ public final class OutageWatch {
     private final Consumer<OutageHistory> keep;
     private volatile Set<NodeId> apart;
 
-    /// A view may still show a node that has just left.
+    /// Tests whether a node is a member. A membership view may still list a node that has just left.
     private Predicate<NodeId> members = _ -> true;
 
-    /// A record from the start of a process.
+    /// Creates the recorder when the process starts.
     ///
-    /// @param writes number of writes that this node has coordinated since it started
+    /// @param writes returns the number of writes that this node has coordinated since it started
     /// @param wallMillis the wall clock
-    /// @param keep stores the record whenever an outage begins, ends or is healed; must return at once
+    /// @param keep stores the history whenever an outage begins, ends or is healed; must not block
     public OutageWatch(
             NodeId self, OutageLog log, LongSupplier writes, LongSupplier wallMillis, Consumer<OutageHistory> keep) {
         this.self = self;
@@ -44,7 +45,7 @@ public final class OutageWatch {
         this.apart = log.apart();
     }
 
-    /// The set of reachable nodes may have changed.
+    /// Records which members are reachable in `view`.
     public synchronized void update(MembershipView view) {
         for (MemberView member : view.members()) {
             if (!member.node().equals(self) && members.test(member.node())) {
@@ -77,7 +78,7 @@ public final class OutageWatch {
         }
     }
 
-    /// A notice of an exchange.
+    /// Records a notice from anti-entropy.
     public void note(ExchangeNotice notice) {
         if (!apart.contains(notice.peer())) {
             return;
@@ -99,7 +100,7 @@ public final class OutageWatch {
         }
     }
 
-    /// A row of this node was changed, durably.
+    /// Records a durable change of a row on this node.
     public void stored(RowChange row) {
         Set<NodeId> writers = apart;
         if (writers.isEmpty()) {
@@ -115,7 +116,7 @@ public final class OutageWatch {
         }
     }
 
-    /// All recorded outages.
+    /// Returns all recorded outages.
     public synchronized OutageHistory cuts() {
         return log.cuts(writes.getAsLong());
     }

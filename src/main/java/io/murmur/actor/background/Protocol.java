@@ -7,12 +7,12 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Outputs;
 import java.util.function.Consumer;
 
-/// Runs one protocol of a [BackgroundActor]: tells its machine the time and the state of the cluster with each input,
-/// and carries out its outputs.
+/// Runs one state machine of the [BackgroundActor]. It passes the time and the cluster state to the machine with each
+/// input, and executes the machine's outputs.
 ///
-/// @param <I> its inputs
-/// @param <N> its notices
-/// @param notices the type of its notices
+/// @param <I> the type of the machine's inputs
+/// @param <N> the type of the machine's notices
+/// @param notices the class of the notices
 /// @param listener receives the notices
 record Protocol<I, N>(ClusterMachine<I, N> machine, Surroundings node, Class<N> notices, Consumer<N> listener)
         implements Outputs<N> {
@@ -21,8 +21,8 @@ record Protocol<I, N>(ClusterMachine<I, N> machine, Surroundings node, Class<N> 
         machine.on(input, node.cluster().get(), node.clock().now(), this);
     }
 
-    /// A node that lacks data sends no announcements: others would conclude that they hold the same data as a complete
-    /// node. The exception is a cluster in which all remaining nodes lack data.
+    /// Sends a message, but drops announcements while this node lacks data. Otherwise a peer could conclude that it
+    /// holds the same data as a complete node. The exception is a recovery, in which all remaining nodes lack data.
     @Override
     public void send(NodeId to, Message message, int waitsMillis) {
         if (!(message instanceof SyncMessage.Announced) || node.mayTell().getAsBoolean()) {

@@ -25,7 +25,7 @@ public final class PullStatistics {
         follow(peers);
     }
 
-    /// The nodes that share partitions with this one are these now.
+    /// Updates the set of nodes that share partitions with this node.
     public void follow(Collection<NodeId> peers) {
         sinceNanos.keySet().retainAll(peers);
         peers.forEach(peer -> sinceNanos.computeIfAbsent(peer, _ -> new AtomicLong(NOTHING)));
@@ -47,7 +47,7 @@ public final class PullStatistics {
         }
     }
 
-    /// Age of the oldest asynchronous write that a peer has not fetched; 0 if there is none.
+    /// Returns the age of the oldest asynchronous write that a peer has not fetched, or 0 if there is none.
     public double behindSeconds() {
         double oldest = 0;
         long now = nanoClock.getAsLong();

@@ -10,7 +10,8 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import java.util.List;
 
-/// Asynchronous replication: tells other replicas what was written here, and fetches what was written there.
+/// The asynchronous replication job. It notifies other replicas of writes on this node, and fetches the writes that
+/// they announce.
 public final class Pulls {
 
     private final PullMachine machine;
@@ -25,17 +26,17 @@ public final class Pulls {
         this.protocol = new Protocol<>(machine, node, ExchangeNotice.class, this::note);
     }
 
-    /// Asynchronous writes in these partitions are durable on this node.
+    /// Handles the notice that asynchronous writes in these partitions are durable on this node.
     void written(List<Integer> partitions) {
         protocol.on(new PullInput.Written(partitions));
     }
 
-    /// Another replica has asynchronous writes for this node.
+    /// Handles the notice that another replica has asynchronous writes for this node to fetch.
     void told(NodeId from, SyncMessage.Unpushed telling) {
         protocol.on(new PullInput.Told(from, telling));
     }
 
-    /// Another replica has fetched this node's writes.
+    /// Handles the confirmation that another replica has fetched this node's writes.
     void confirmed(NodeId from, SyncMessage.Pulled pulled) {
         protocol.on(new PullInput.Confirmed(from, pulled));
     }
@@ -52,7 +53,7 @@ public final class Pulls {
         protocol.on(new PullInput.Ticked());
     }
 
-    /// Updates since when each peer has asynchronous writes to fetch.
+    /// Updates the replication lag of each peer in the statistics.
     void measureLag() {
         Now now = node.clock().now();
         for (NodeId peer : node.cluster().get().peers()) {

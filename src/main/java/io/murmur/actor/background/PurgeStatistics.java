@@ -21,17 +21,17 @@ public final class PurgeStatistics {
         waiting = keys;
     }
 
-    /// Deleted keys that all replicas have purged at the request of this node.
+    /// Returns the number of deleted keys that all replicas have purged at the request of this node.
     public long purgedSoFar() {
         return purged.sum();
     }
 
-    /// Attempts that failed because a replica held something else, or did not answer.
+    /// Returns the number of attempts that failed because a replica held a different object or did not reply.
     public long deferredSoFar() {
         return deferred.sum();
     }
 
-    /// Deleted keys that this node knows of and that are not purged yet. Some that could not be purged are counted
+    /// Returns the number of known deleted keys that are not purged yet. Some keys whose purge failed are counted
     /// again only after the next scan.
     public long waiting() {
         return waiting;

@@ -11,7 +11,8 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Has all replicas forget deleted keys once each of them has the delete.
+/// The purge job. It runs the [PurgeMachine], which removes a deleted key from all replicas once every replica has
+/// stored the delete.
 public final class Purging {
 
     private static final Logger LOG = LoggerFactory.getLogger(Purging.class);
@@ -38,12 +39,12 @@ public final class Purging {
         protocol.on(new PurgeInput.Missed(events));
     }
 
-    /// This node and `peer` held the same data in these partitions a moment ago.
+    /// Records that this node and `peer` have just been found to hold the same data in these partitions.
     void agreed(NodeId peer, List<Integer> partitions) {
         protocol.on(new PurgeInput.Agreed(peer, partitions));
     }
 
-    /// This node has answered a request.
+    /// Handles this node's own reply to a request for a list of keys.
     void listed(SyncReply reply) {
         protocol.on(new PurgeInput.Listed(reply));
     }

@@ -10,13 +10,14 @@ import io.murmur.machine.NodeId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Repairs damaged rows from other replicas, whoever found the damage.
+/// The job that restores corrupt rows from other replicas. Reads, writes, audits and scrub all report corrupt rows to
+/// it.
 public final class Restoring {
 
     private static final Logger LOG = LoggerFactory.getLogger(Restoring.class);
 
-    /// Maximum number of log lines about repairs that wait for replicas, since a damaged file could cause very many.
-    /// Metrics continue.
+    /// The maximum number of log lines about repairs that wait for replicas. A corrupt file could otherwise flood
+    /// the log. The metrics are not limited.
     private static final int LOGGED_MAX = 100;
 
     private final RestoreMachine machine;
@@ -30,12 +31,12 @@ public final class Restoring {
         this.protocol = new Protocol<>(machine, node, RestoreNotice.class, this::note);
     }
 
-    /// A row is damaged. Reported each time it is read.
+    /// Handles the report of a corrupt row. A row is reported each time it is read.
     void damaged(int partition, Key key) {
         protocol.on(new RestoreInput.Damaged(partition, key));
     }
 
-    /// Events were in a damaged row, and no other replica had them.
+    /// Counts events that were in a corrupt row and that no other replica has.
     void lost(ReplicaNotice.EventsLost events) {
         statistics.lost(events.dots().size());
     }
@@ -59,8 +60,8 @@ public final class Restoring {
                 if (deferredLogged < LOGGED_MAX) {
                     deferredLogged++;
                     LOG.warn(
-                            "Key \"{}\" of partition {} is not restored yet: {} other replicas sent what they hold, {}"
-                                    + " have to, and they have to know what was here. It is tried again",
+                            "Key \"{}\" of partition {} is not restored yet: {} other replicas sent their copy, {}"
+                            + " are needed, and they must know the events of the damaged row. It will be retried",
                             key,
                             partition,
                             heard,

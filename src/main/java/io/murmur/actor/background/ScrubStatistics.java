@@ -24,8 +24,8 @@ public final class ScrubStatistics {
     private final Map<Flaw.Kind, LongAdder> found;
     private volatile int restoring;
 
-    /// @param partitions of this node, sorted
-    /// @param nanoClock monotonic nanoseconds
+    /// @param partitions the partitions of this node, sorted
+    /// @param nanoClock the monotonic clock, in nanoseconds
     public ScrubStatistics(List<Integer> partitions, LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
 
@@ -37,7 +37,7 @@ public final class ScrubStatistics {
         follow(partitions);
     }
 
-    /// The partitions of this node are these now. For new ones the time begins now.
+    /// Updates the partitions of this node. The scrub age of a new partition starts at 0.
     public void follow(List<Integer> partitions) {
         long now = nanoClock.getAsLong();
         finishedNanos.keySet().retainAll(new TreeSet<>(partitions));
@@ -76,39 +76,39 @@ public final class ScrubStatistics {
         return rows.sum();
     }
 
-    /// Total size of the objects read.
+    /// Returns the total size of the objects that scrub has read.
     public long bytes() {
         return bytes.sum();
     }
 
-    /// Damage of one kind, counted each time it is found.
+    /// Returns how often damage of this kind was found. The same damage is counted each time it is found.
     public long foundSoFar(Flaw.Kind kind) {
         LongAdder counter = found.get(kind);
         return counter == null ? 0 : counter.sum();
     }
 
-    /// Damage of all kinds.
+    /// Returns how often damage of any kind was found.
     public long foundSoFar() {
         return found.values().stream().mapToLong(LongAdder::sum).sum();
     }
 
-    /// Keys whose rows were repaired from other replicas.
+    /// Returns the number of keys whose rows were restored from other replicas.
     public long restoredSoFar() {
         return restored.sum();
     }
 
-    /// Keys whose rows are being repaired, or wait for it.
+    /// Returns the number of keys whose rows are being restored or are waiting to be restored.
     public int restoringNow() {
         return restoring;
     }
 
-    /// Events that were in a damaged row and that no other replica had.
+    /// Returns the number of events that were in a corrupt row and that no other replica had.
     public long lostSoFar() {
         return lost.sum();
     }
 
-    /// Time since all rows of a partition were last read, the maximum over all partitions; since the start, if it
-    /// never happened.
+    /// Returns the longest time since any partition was last scrubbed completely. For a partition that was never
+    /// scrubbed, the time counts from the start.
     public double ageSeconds() {
         long now = nanoClock.getAsLong();
         long oldest = 0;

@@ -8,12 +8,13 @@ import io.murmur.leaderless.repair.scrub.ScrubNotice;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads all rows of this node in turn, to find damage before a client does. [Restoring] repairs it.
+/// The scrub job. It reads all rows of this node in turn, to find corruption before a client does. [Restoring]
+/// repairs the corrupt rows.
 public final class Scrubbing {
 
     private static final Logger LOG = LoggerFactory.getLogger(Scrubbing.class);
 
-    /// Maximum number of log lines, since a damaged file could cause very many. Metrics continue.
+    /// The maximum number of log lines. A corrupt file could otherwise flood the log. The metrics are not limited.
     private static final int LOGGED_MAX = 100;
 
     private final ScrubStatistics statistics;
@@ -29,7 +30,7 @@ public final class Scrubbing {
         this.protocol = new Protocol<>(machine, node, ScrubNotice.class, this::note);
     }
 
-    /// This node has answered a request.
+    /// Handles this node's own reply to a scrub request.
     void answered(SyncReply reply) {
         protocol.on(new ScrubInput.Answered(reply));
     }
@@ -46,7 +47,8 @@ public final class Scrubbing {
         }
     }
 
-    /// Has the Merkle tree corrected if it does not match the index, so that exchanges find missing rows.
+    /// Counts and logs a flaw. If the Merkle tree does not match the index, also asks the lane to correct the tree,
+    /// so that anti-entropy finds the missing rows.
     private void found(int partition, Flaw flaw) {
         statistics.found(flaw.kind());
         if (flaw.kind() == Flaw.Kind.INDEX_UNLIKE_TREE) {
@@ -61,13 +63,13 @@ public final class Scrubbing {
     private static String sentence(Flaw flaw) {
         String whose = " of key \"" + flaw.key() + "\"";
         return switch (flaw.kind()) {
-            case OBJECT_UNREADABLE -> "the object" + whose + " cannot be read, or is gone. Other replicas' is fetched";
+            case OBJECT_UNREADABLE -> "the object" + whose + " is unreadable or missing. It will be restored from other replicas";
             case OBJECT_UNLIKE_INDEX ->
-                "the object" + whose + " is not the one its index row was written with. Other replicas' is fetched";
+                "the object" + whose + " does not match its index row. It will be restored from other replicas";
             case INDEX_UNREADABLE -> "the index of segment " + flaw.segment() + " cannot be read";
             case INDEX_UNLIKE_TREE ->
-                "segment " + flaw.segment() + " of the Merkle tree was made of other rows than are there. It is made"
-                        + " anew, and exchanges fetch what is missing";
+                "segment " + flaw.segment() + " of the Merkle tree does not match the stored rows. It will be"
+                + " rebuilt, and anti-entropy will fetch any missing rows";
         };
     }
 }

@@ -8,13 +8,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
-/// What all parts of a [BackgroundActor] use of their node.
+/// The parts of the node that all jobs of the [BackgroundActor] use.
 ///
-/// @param cluster the current state of the cluster
-/// @param isSource false while this node lacks data, and must not answer for its replicas
-/// @param mayTell whether other nodes may copy data from this one
-/// @param clients running client operations at a node, as far as this one knows
-/// @param outbox belongs to the actor, which flushes it
+/// @param cluster returns the current state of the cluster
+/// @param isSource returns false while this node lacks data, and therefore must not reply on behalf of its replicas
+/// @param mayTell returns whether other nodes may copy data from this node
+/// @param clients returns the number of client operations in flight on a node, as far as this node knows
+/// @param outbox the actor's outbox, which the actor flushes
 public record Surroundings(
         NodeId self,
         Supplier<ClusterState> cluster,

@@ -4,20 +4,21 @@ import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.machine.trace.Span;
 import java.util.List;
 
-/// Accepts client operations from the servers. Safe to call from any thread.
+/// The interface through which the servers submit client operations on leaderless namespaces. May be called from any
+/// thread.
 public interface ClientOperations {
 
-    /// Executes `operation`.
+    /// Executes `operation` asynchronously.
     ///
-    /// @param timeoutMillis how long the client waits; afterwards the operation fails, and the failure says whether
-    ///     it may have been executed
-    /// @param receiver called exactly once, on a thread of the coordinators, or at once on the caller's thread if
-    ///     the operation is refused for overload
+    /// @param timeoutMillis how long the client waits. After this time the operation fails, and the failure says
+    ///     whether the operation may have been executed
+    /// @param receiver called exactly once, on a coordinator's thread. If the operation is rejected because of
+    ///     overload, it is called immediately on the caller's thread
     void submit(ClientOperation operation, long timeoutMillis, OutcomeReceiver receiver);
 
-    /// Records where the time of an operation went, from its arrival at the server to the delivery of its outcome.
-    /// Called after the client was answered, on any thread.
+    /// Records the latency breakdown of an operation, from its arrival at the server to the delivery of its
+    /// outcome. Called after the reply was sent to the client, from any thread.
     ///
-    /// @param path in any order
+    /// @param path the spans of the operation, in any order
     default void delivered(ClientOperation operation, List<Span> path) {}
 }

@@ -21,18 +21,21 @@ import org.apache.pekko.actor.typed.javadsl.AbstractMatchingBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/// The actor of one coordinator. Handles the commands in its inbox as a batch, and then sends one frame to each node
-/// for which it has messages. One timer serves all its requests.
+/// The actor that runs one coordinator. A coordinator executes client operations by sending requests to the replicas
+/// of their keys. [Coordinators] puts operations and replies into its inbox.
 ///
-/// Owns the [CoordinatorMachine] and the receivers of its answers. Its state is lost at a restart.
+/// The actor handles the commands in its inbox as a batch, and then sends one frame to each node for which it has
+/// messages. One timer serves all its requests.
+///
+/// It owns the [CoordinatorMachine] and the [PendingReplies]. Its state is lost when the node restarts.
 public final class CoordinatorActor extends AbstractMatchingBehavior<CoordinatorActor.Command> {
 
     private static final int BATCH_MAX = 512;
 
     public sealed interface Command {
-        /// A client of this node submits an operation.
+        /// An operation from a client of this node.
         ///
-        /// @param arrivedNanos monotonic
+        /// @param arrivedNanos the arrival time on the monotonic clock
         record Submit(ClientOperation operation, long timeoutMillis, OutcomeReceiver receiver, long arrivedNanos)
                 implements Command {}
 
@@ -72,8 +75,8 @@ public final class CoordinatorActor extends AbstractMatchingBehavior<Coordinator
 
     /// Creates one of a node's coordinators.
     ///
-    /// @param index its index in `coordinators`
-    /// @param boot random per start of the process
+    /// @param index the index of the coordinator in `coordinators`
+    /// @param boot a random number that identifies this start of the process
     public static Behavior<Command> create(
             Supplies supplies, Coordinators coordinators, int index, long boot, Duration tick) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
@@ -109,7 +112,7 @@ public final class CoordinatorActor extends AbstractMatchingBehavior<Coordinator
             case Command.Drain _ -> inbox.drain(BATCH_MAX, this::step);
             case TickDue _ -> {
                 ticks.came();
-                // Handle the inbox first: a reply that waits in it is not late.
+                // Handle the inbox first, so that a request does not time out while its reply is already queued.
                 inbox.drain(BATCH_MAX, this::step);
                 advance(new CoordinatorInput.Ticked());
             }
@@ -138,7 +141,8 @@ public final class CoordinatorActor extends AbstractMatchingBehavior<Coordinator
     }
 
     private void advance(CoordinatorInput input) {
-        // Of this moment: an operation may follow at once on what its client has just learnt of a node.
+        // Read the cluster state for each input, not once per batch. A client may send an operation immediately after
+        // it has learned of a change in a node's state.
         machine.on(input, cluster.get(), now, outputs);
     }
 }

@@ -10,19 +10,19 @@ import io.murmur.machine.dialogue.DialogueTable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Distributes operations and replies among the coordinators of a node. Thread-safe.
+/// Distributes client operations and replica replies among the [CoordinatorActor]s of a node. Thread-safe.
 ///
-/// All operations of a key go to the same coordinator, so that those of one connection keep their order. A correlation
-/// contains the index of its coordinator, see [DialogueTable#askerOf].
+/// All operations on a key go to the same coordinator, so that those from one connection keep their order. A reply is
+/// routed by its correlation id, which contains the index of the coordinator, see [DialogueTable#askerOf].
 public final class Coordinators implements ClientOperations {
 
-    /// Maximum number of coordinators. They are the first parts of the node that ask.
+    /// The maximum number of coordinators. In correlation ids, they use the sender indexes below this number.
     public static final int COUNT_MAX = 15;
 
-    /// The part that works in the background. It sends requests to replicas like a coordinator.
+    /// The sender index of the background actor, which sends requests to replicas like a coordinator.
     public static final int BACKGROUND = COUNT_MAX;
 
-    /// Size of an inbox per operation in flight. Each operation has few replies, so there is always room for them.
+    /// The inbox capacity for each operation in flight. An operation has only a few replies, so they always fit.
     private static final int COMMANDS_PER_OPERATION = 16;
     /// Total size of the objects that may wait in an inbox before further reads from disk should pause.
     private static final long BYTES_BEHIND = 8L << 20;
@@ -31,9 +31,10 @@ public final class Coordinators implements ClientOperations {
     private final int waitingMax;
     private final NodeClock clock;
 
-    /// @param count 1 to [#COUNT_MAX]
-    /// @param inFlightMax maximum number of operations in flight per coordinator; as many again may wait
-    /// @param clock tells when an operation arrived
+    /// @param count the number of coordinators, from 1 to [#COUNT_MAX]
+    /// @param inFlightMax the maximum number of operations in flight per coordinator. The same number may wait in
+    ///     its inbox
+    /// @param clock provides the arrival time of operations
     public Coordinators(int count, int inFlightMax, NodeClock clock) {
         this.clock = clock;
         this.inboxes = new ArrayList<>(count);
@@ -49,7 +50,8 @@ public final class Coordinators implements ClientOperations {
                 : 0;
     }
 
-    /// Whether reads from disk should pause, because the objects read before still wait for a coordinator.
+    /// Returns whether reads from disk should pause, because too many objects that were read earlier still wait for
+    /// a coordinator.
     public boolean areBehind() {
         for (Inbox<CoordinatorActor.Command> inbox : inboxes) {
             if (inbox.bytes() > BYTES_BEHIND) {
@@ -67,7 +69,7 @@ public final class Coordinators implements ClientOperations {
         return inboxes.get(index);
     }
 
-    /// Whether a reply with this correlation is for the work in the background.
+    /// Returns whether a reply with this correlation id is meant for the background actor.
     public static boolean isOfBackground(long correlation) {
         return DialogueTable.partOf(correlation) == BACKGROUND;
     }
@@ -91,19 +93,19 @@ public final class Coordinators implements ClientOperations {
         };
     }
 
-    /// Passes on an operation that another node has forwarded.
+    /// Delivers an operation that another node has forwarded.
     public boolean deliver(CoordinatorInput input, ClientOperation operation) {
         return inboxes.get(indexOf(operation)).offer(new CoordinatorActor.Command.Take(input));
     }
 
-    /// Passes on a reply, or the result of a forwarded operation, to the coordinator with this `correlation`. If it
-    /// belongs to an earlier start of the process, any coordinator may receive it, and ignores it.
+    /// Delivers a reply, or the result of a forwarded operation, to the coordinator that created `correlation`. If
+    /// the id is from an earlier start of the process, an arbitrary coordinator receives the input and ignores it.
     public boolean deliver(CoordinatorInput input, long correlation) {
         return inboxes.get(DialogueTable.partOf(correlation) % inboxes.size())
                 .offerFirst(new CoordinatorActor.Command.Take(input));
     }
 
-    /// Passes on an input that any coordinator can handle.
+    /// Delivers an input that any coordinator can handle.
     public boolean deliverToAny(CoordinatorInput input) {
         return inboxes.getFirst().offer(new CoordinatorActor.Command.Take(input));
     }

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface OutcomeReceiver {
 
-    /// Called with the outcome. Must neither block nor throw.
+    /// Receives the outcome. Must neither block nor throw.
     ///
-    /// @param trace where the time went; null if the operation was refused before it reached a coordinator
+    /// @param trace the timing of the operation, or null if it was rejected before it reached a coordinator
     void answered(Outcome outcome, @Nullable OperationTrace trace);
 
-    /// Whether a node to which the operation is forwarded should report in detail where the time went there.
+    /// Returns whether a node to which the operation is forwarded should report its timing in detail.
     default boolean wantsDetail() {
         return false;
     }

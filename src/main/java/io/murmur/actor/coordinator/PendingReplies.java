@@ -14,8 +14,8 @@ import io.murmur.machine.trace.OperationTrace;
 import io.murmur.machine.trace.TimeKind;
 import java.util.List;
 
-/// Executes the outputs of a coordinator's state machine: sends its messages, and passes its answers to the clients
-/// that wait for them. Belongs to one coordinator.
+/// Executes the outputs of a coordinator's state machine. It sends the machine's messages, and passes each outcome to
+/// the client that waits for it. Each coordinator has its own instance.
 final class PendingReplies implements Outputs<Outcome> {
 
     private record Waiting(OutcomeReceiver receiver, OperationTrace trace) {}

@@ -18,9 +18,9 @@ import org.apache.pekko.actor.typed.javadsl.AbstractMatchingBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/// Exchanges reports about nodes with other nodes, and publishes what it knows in a [GossipView].
+/// The actor that exchanges status reports with other nodes, and publishes the reports in a [GossipView].
 ///
-/// Owns the [GossipMachine]. Its state is not persistent; after a restart, the first exchange restores it.
+/// It owns the [GossipMachine]. Its state is not persistent: after a restart, the first exchange restores it.
 public final class GossipActor extends AbstractMatchingBehavior<GossipActor.Command> {
 
     private static final int BATCH_MAX = 64;
@@ -29,7 +29,7 @@ public final class GossipActor extends AbstractMatchingBehavior<GossipActor.Comm
         /// A message from another node.
         record TakeGossip(NodeId from, GossipMessage message) implements Command {}
 
-        /// The cluster has other members now.
+        /// The members of the cluster have changed.
         record FollowMembers(Members members) implements Command {}
 
         /// Messages are waiting in the inbox.
@@ -40,11 +40,11 @@ public final class GossipActor extends AbstractMatchingBehavior<GossipActor.Comm
 
     private sealed interface Private extends Command {}
 
-    /// What the actor needs.
+    /// The dependencies of the actor.
     ///
-    /// @param every length of a round
-    /// @param condition current state of this node, asked each round on the actor's thread
-    /// @param board where reports are published
+    /// @param every the interval between two rounds
+    /// @param condition returns the current state of this node; called in each round on the actor's thread
+    /// @param board the view in which the reports are published
     public record Supplies(
             GossipMachine machine,
             Duration every,

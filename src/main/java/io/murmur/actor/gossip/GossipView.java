@@ -6,7 +6,7 @@ import io.murmur.machine.NodeId;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// What a node knows by gossip. Written by the gossip actor, read by any thread.
+/// The latest gossip reports that this node has about all nodes. Written by the gossip actor, and read by any thread.
 public final class GossipView {
 
     private static final double MILLIS_PER_SECOND = 1_000;
@@ -14,9 +14,9 @@ public final class GossipView {
     private final LongSupplier nanoClock;
     private volatile GossipTable table;
 
-    /// A view without reports.
+    /// Creates a view without reports.
     ///
-    /// @param members nodes that may send reports
+    /// @param members the number of nodes that may send reports
     /// @param nanoClock the actor's monotonic clock, in nanoseconds
     public GossipView(int members, LongSupplier nanoClock) {
         this.table = GossipTable.ofNobody(members);
@@ -27,23 +27,24 @@ public final class GossipView {
         table = next;
     }
 
-    /// The last report of a node, this one included; null if there is none.
+    /// Returns the latest report of `node`, which may be this node, or null if there is none.
     public @Nullable DatedReport of(NodeId node) {
         return table.of(node);
     }
 
-    /// Number of running client operations in the last report of a node; 0 if there is none.
+    /// Returns the number of client operations in flight according to the latest report of `node`, or 0 if there is
+    /// no report.
     public int waitingAt(NodeId node) {
         DatedReport known = table.of(node);
         return known == null ? 0 : Math.clamp(known.report().condition().waiting(), 0, Integer.MAX_VALUE);
     }
 
-    /// Minimum age of a report.
+    /// Returns a lower bound for the age of a report.
     public double ageSeconds(DatedReport known) {
         return known.ageMillis(nanoClock.getAsLong()) / MILLIS_PER_SECOND;
     }
 
-    /// Age of the oldest report of another node; 0 if there is none.
+    /// Returns the age of the oldest report from another node, or 0 if there is none.
     public double oldestSeconds(NodeId self) {
         return table.all().stream()
                 .filter(known -> !known.origin().equals(self))

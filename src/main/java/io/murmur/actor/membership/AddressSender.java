@@ -7,9 +7,9 @@ import io.murmur.machine.Message;
 @FunctionalInterface
 public interface AddressSender {
 
-    /// Sends a message, which may be lost without notice. Neither blocks nor throws for any address, since it may come
-    /// from an unknown node.
+    /// Sends a message, which may be lost silently. The address may come from an unknown node, so this method
+    /// neither blocks nor throws, whatever the address is.
     ///
-    /// @param hostAndPort "host:port" of a node-to-node address
+    /// @param hostAndPort a node-to-node address in the form "host:port"
     void greet(String hostAndPort, Message message);
 }

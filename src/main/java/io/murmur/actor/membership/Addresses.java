@@ -15,21 +15,21 @@ public final class Addresses {
         this.byName = new TreeMap<>(byName);
     }
 
-    /// The nodes have these addresses now.
+    /// Replaces all addresses.
     public void replace(Map<String, String> current) {
         byName = new TreeMap<>(current);
     }
 
     /// Checks that each of `names` has an address.
     ///
-    /// @throws IllegalArgumentException when one is missing; the message says what to do
+    /// @throws IllegalArgumentException if an address is missing; the message says how to fix the configuration
     void requireAll(Collection<String> names) {
         for (String name : names) {
             of(name);
         }
     }
 
-    /// Null if the node is not configured.
+    /// Returns the address of a node, or null if the node is not configured.
     @Nullable
     String find(String name) {
         return byName.get(name);

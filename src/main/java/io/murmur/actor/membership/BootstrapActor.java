@@ -33,11 +33,12 @@ import org.apache.pekko.actor.typed.javadsl.AbstractMatchingBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/// Runs the bootstrap of a node. After the cluster is formed it answers nodes that are still looking for one.
+/// The actor that forms or joins a cluster when a node starts. After the cluster has formed, it replies to nodes that
+/// are still looking for one.
 ///
-/// It owns the bootstrap record of the data directory, and reads and writes it synchronously. So its dispatcher must
-/// allow blocking; a record is written only a few times in its life. If reading or writing fails, the actor stops. It
-/// must not be restarted then, and the node must stop, since it is unknown what the disk holds.
+/// The actor owns the bootstrap record in the data directory, and reads and writes it synchronously, so its
+/// dispatcher must allow blocking. The record is written only a few times. If a read or write fails, the actor stops.
+/// It must not be restarted, and the node must stop, because the content of the disk is then unknown.
 public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActor.Command> {
 
     /// Messages from nodes without a cluster.
@@ -46,13 +47,14 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
 
         record HearAnswer(BootstrapMessage.Answer answer) implements Command {}
 
-        /// A member tells an epoch, in which this node may have been admitted.
+        /// A member has sent an epoch, which may admit this node.
         record HearEpoch(FormedCluster formed) implements Command {}
 
-        /// The node has stored a later epoch. From its first one on it writes the record by itself.
+        /// The node has stored a later epoch. From its first epoch on, the node writes the record itself, not
+        /// through this actor.
         record FollowEpoch(FormedCluster formed) implements Command {}
 
-        /// A member of a cluster that is not known to be this node's has sent a message from `address`.
+        /// A node at `address` has sent a message from a cluster to which this node is not known to belong.
         record HearCall(ClusterId cluster, String address) implements Command {}
 
         /// A node with a valid certificate was refused because of its host.
@@ -61,9 +63,10 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
 
     /// Parameters of the bootstrap.
     ///
-    /// @param asker this process
+    /// @param asker the identity of this process
     /// @param terms this node's configuration
-    /// @param random generates cluster ids and round numbers; unpredictable in production, used by one actor only
+    /// @param random generates cluster ids and round numbers. It is unpredictable in production, and only this
+    ///     actor uses it
     public record Plan(QuestionSender asker, ClusterTerms terms, BootstrapLimits limits, RandomGenerator random) {
 
         BootstrapDecider decider() {
@@ -71,11 +74,11 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
         }
     }
 
-    /// What a bootstrap actor depends on.
+    /// The dependencies of the actor.
     ///
-    /// @param addresses of all configured nodes
-    /// @param listener called on the actor's thread with each status, the first one included; must neither block
-    ///     nor throw
+    /// @param addresses the addresses of all configured nodes
+    /// @param listener called on the actor's thread with each status, including the first; must neither block nor
+    ///     throw
     public record Surroundings(
             BootstrapFile file,
             Addresses addresses,
@@ -169,14 +172,14 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
         state = next;
     }
 
-    /// Executes the outputs of the bootstrap. Node ids are not known yet, so the receiver of a `Send` stands for the
-    /// position of a configured name.
+    /// Executes the outputs of the bootstrap. Node ids are not known yet, so the receiver id of a `Send` is a
+    /// position in the list of configured names.
     ///
-    /// @param replyTo address for the answer; a decision answers only the question that led to it
+    /// @param replyTo the address for the reply. A decision replies only to the request that caused it
     private record Port(ClusterTerms terms, Surroundings surroundings, String replyTo)
             implements Outputs<BootstrapMessage.Answer> {
 
-        /// For decisions without a question.
+        /// The reply address of a decision that was not caused by a request.
         static final String NOBODY = "";
 
         @Override

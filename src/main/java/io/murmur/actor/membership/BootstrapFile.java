@@ -8,7 +8,7 @@ import io.murmur.storage.failure.Remedy;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// The file with the bootstrap record of a data directory. It is replaced atomically. Blocks.
+/// The file that holds the bootstrap record of a data directory. It is replaced atomically. All methods block.
 public final class BootstrapFile {
 
     /// Name of the file.
@@ -21,9 +21,9 @@ public final class BootstrapFile {
         this.file = file;
     }
 
-    /// The last record; a blank one if none was ever written.
+    /// Returns the stored record, or a blank record if none was ever written.
     ///
-    /// @throws IOException when it cannot be read, or has an unknown format. The data directory is not new then,
+    /// @throws IOException if the file cannot be read or has an unknown format. The data directory is then not new,
     ///     and the node must not start as if it were
     public BootstrapRecord read(String name, NodeId node) throws IOException {
         try {

@@ -26,8 +26,10 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
-/// Takes part in deciding epochs, and proposes them: for operators, for nodes that want to join, and to carry out a
-/// plan. It writes to the disk, so its dispatcher must allow blocking. If that fails, the node must stop.
+/// The actor that takes part in deciding epochs, which are the versions of the cluster's configuration. It also
+/// proposes epochs: for an operator's change, for a node that wants to join, and for the next step of a plan.
+///
+/// The actor writes to disk, so its dispatcher must allow blocking. If a write fails, the node must stop.
 public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Command> {
 
     private static final Duration TICK = Duration.ofMillis(50);
@@ -35,27 +37,28 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
     private static final long ORDER_MILLIS = 5_000;
     private static final int ORDERS_MAX = 64;
 
-    /// Between two looks for steps that this node could propose.
+    /// The interval between two checks for a plan step that this node could propose.
     private static final long STEP_MILLIS = 200;
 
-    /// The same while [Steps#awaitsMore]. Each epoch costs every member a sync and a look at all partitions, so one
-    /// should carry many moves.
+    /// The minimum time between two steps while [Steps#awaitsMore] is true. Each epoch makes every member sync its
+    /// disk and check all partitions, so one epoch should contain many moves.
     private static final long GATHER_MILLIS = 3_000;
 
     public sealed interface Command {
 
-        /// A node has said something; one that asks to join is no member.
+        /// A message from a node. The sender is not a member if it asks to join.
         record Hear(NodeId from, EpochMessage message) implements Command {}
 
-        /// Propose the epoch that `change` makes of the last one, again if another proposal wins.
+        /// Proposes the epoch that `change` computes from the latest epoch. The actor retries if another
+        /// proposal wins.
         ///
-        /// @param decided completed with that epoch, or with [PlanRefused]
+        /// @param decided completed with the new epoch, or with [PlanRefused]
         record Order(
                 BiFunction<FormedCluster, Viewpoint, FormedCluster> change, CompletableFuture<FormedCluster> decided)
                 implements Command {}
     }
 
-    /// The node of the actor. Called on the actor's thread.
+    /// The services that the actor needs from its node. They are called on the actor's thread.
     public interface Host {
 
         Recovery recovery();
@@ -64,19 +67,21 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
 
         Steps.Facts facts();
 
-        /// Whether another member has confirmed this process; before that it may be an old copy.
+        /// Returns whether another member has confirmed this process. Until then, the process may be running on
+        /// an old copy of the data directory.
         boolean isConfirmed();
 
-        /// Why this node cannot propose at the moment, as a part of a sentence; null if it can.
+        /// Returns why this node cannot propose at the moment, as a phrase for an error message, or null if it
+        /// can propose.
         @Nullable
         String obstacle();
 
         boolean isJoinToken(String token);
 
-        /// Whether a node that asks to join supports all features that the cluster uses.
+        /// Returns whether a node that asks to join supports all features that the cluster uses.
         boolean hasAllFeatures(NodeId applicant);
 
-        /// Null if it is not known.
+        /// Returns the address of a node, or null if it is unknown.
         @Nullable
         String addressOf(String name);
 
@@ -84,15 +89,15 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
 
         EpochMessage.Known known();
 
-        /// Sends what protects a founder that loses its disk. Called at least once a second.
+        /// Sends the messages that protect a founder in case it loses its disk. Called at least once a second.
         void guardFounder();
 
-        /// The same epoch with the addresses at which this node reaches the members.
+        /// Returns the same epoch with the addresses at which this node currently reaches the members.
         FormedCluster withAddressesInUse(FormedCluster formed);
 
         void store(Promise promise);
 
-        /// Stores an epoch, and then puts it in force.
+        /// Stores an epoch, and then applies it.
         void adopt(FormedCluster formed);
     }
 
@@ -108,7 +113,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
     private final EpochStep step = new Step();
     private final ArrayDeque<Waiting> orders = new ArrayDeque<>();
 
-    /// Whether what is being proposed is the first order.
+    /// Whether the current proposal was made for the first entry of `orders`.
     private boolean proposesOrder;
 
     private long proposedEpoch;
@@ -195,7 +200,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
                     new EpochMessage.Rejected(
                             join.name() + " runs a version that lacks features which the cluster uses; upgrade it"));
         } else if (orders.isEmpty() && isMember()) {
-            // It asks again and again, so nothing has to wait here.
+            // The applicant keeps retrying, so its request does not have to be queued while another order is pending.
             var applicant = new Orders.Applicant(
                     join.name(), node, join.address(), host.isJoinToken(join.token()), join.atOnce());
             CompletableFuture<FormedCluster> decided = new CompletableFuture<>();
@@ -231,8 +236,9 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
         }
     }
 
-    /// The epoch from which the next one is computed. It records where the nodes are now if they may have moved: after
-    /// a recovery, which may follow a restore on other machines, and while a node is the only member.
+    /// Returns the epoch from which the next one is computed. The result contains the current addresses in the two
+    /// cases in which nodes may have moved: after a recovery, which may follow a restore on other machines, and
+    /// while a node is the only member.
     private FormedCluster base() {
         FormedCluster last = agreement.formed();
         boolean isRecovery = host.recovery().number() > last.stewards().recovery();
@@ -326,7 +332,8 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
             if (isOwn && proposesOrder) {
                 orders.removeFirst().order().decided().complete(formed);
             } else if (proposesOrder && formed.epoch() > proposedEpoch) {
-                // The epoch that was missed may have been the proposed one, and no order may be carried out twice.
+                // This node missed an epoch, which may have been its own proposal. Fail the order, because it must
+                // not be applied twice.
                 orders.removeFirst()
                         .order()
                         .decided()

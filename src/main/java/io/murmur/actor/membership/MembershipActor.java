@@ -42,7 +42,7 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
         /// @param senderWallMillis the wall clock in the header of its frame
         record HearHeartbeat(Heartbeat heartbeat, long senderWallMillis) implements Command {}
 
-        /// Frames of these nodes were accepted. Once for each batch of frames is enough.
+        /// Frames from these nodes were accepted. One such command for each batch of frames is enough.
         record HearFrames(List<NodeId> senders) implements Command {
             public HearFrames {
                 senders = List.copyOf(senders);
@@ -52,19 +52,20 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
         /// A member's process with this boot number seems to have ended.
         record NoteEnd(NodeId node, long boot) implements Command {}
 
-        /// The cluster is in a later epoch. One in which this node is no member ends its heartbeats.
+        /// The cluster has a later epoch. If this node is not a member in it, the actor stops sending
+        /// heartbeats.
         record FollowEpoch(FormedCluster formed) implements Command {}
 
         /// This node has joined or left the Pekko cluster.
         record NoteTransport(boolean joined) implements Command {}
     }
 
-    /// Parameters of the membership.
+    /// Parameters of the membership protocol.
     ///
-    /// @param self this process
-    /// @param formed its cluster
-    /// @param endpoints addresses of this node for clients
-    /// @param memories what was stored about the data directories of other nodes
+    /// @param self the identity of this process
+    /// @param formed the node's cluster
+    /// @param endpoints the addresses at which clients reach this node
+    /// @param memories the stored progress of the other nodes' data directories
     public record Plan(
             Introduction self,
             FormedCluster formed,
@@ -79,11 +80,11 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
 
     /// Callbacks of the membership actor. They run on its thread, and must neither block nor throw.
     ///
-    /// @param views each change of the membership, the first one included
-    /// @param transport how to join the Pekko cluster
-    /// @param refusals sentences for the log
-    /// @param memories what to store about the data directories of other nodes
-    /// @param oldCopy this node must stop, and why
+    /// @param views receives each membership view, including the first
+    /// @param transport receives instructions for joining the Pekko cluster
+    /// @param refusals receives rejected heartbeats, to be logged
+    /// @param memories receives the progress of the other nodes' data directories, to be stored
+    /// @param oldCopy receives the reason why this node must stop: its data directory is an old copy
     public record Listeners(
             Consumer<MembershipView> views,
             Consumer<TransportNotice> transport,
@@ -91,11 +92,11 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
             Consumer<PeerProgressTable> memories,
             Consumer<OldCopyRestored> oldCopy) {}
 
-    /// What a membership actor depends on.
+    /// The dependencies of the actor.
     ///
-    /// @param addresses of the members; those without one get no heartbeats
-    /// @param dataDirectory the current state of this node's data directory
-    /// @param mayBeAlone whether an operator has allowed this node to decide without any other member
+    /// @param addresses the addresses of the members. A member without an address gets no heartbeats
+    /// @param dataDirectory returns the current state of this node's data directory
+    /// @param mayBeAlone returns whether an operator has allowed this node to decide without any other member
     public record Surroundings(
             Addresses addresses,
             AddressSender greeter,

@@ -9,7 +9,8 @@ import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The file with the last starts of processes on a data directory. It is replaced atomically. Blocks.
+/// The file that lists the most recent starts of a node on its data directory. Other nodes use the list to detect a
+/// directory that was rolled back. The file is replaced atomically. All methods block.
 public final class StartsFile {
 
     /// Name of the file.
@@ -44,8 +45,8 @@ public final class StartsFile {
             return bytes == null ? DataDirectoryStarts.NONE : decode(bytes, incarnation);
         } catch (DurableFile.CorruptFile | MalformedBytes unreadable) {
             LOG.warn(
-                    "{} cannot be read, so the others cannot tell whether this data directory was put back before now:"
-                            + " {}",
+                    "{} cannot be read, so other nodes cannot detect an earlier rollback of this data directory:"
+                    + " {}",
                     file.path(),
                     unreadable.getMessage());
             return DataDirectoryStarts.NONE;

@@ -5,10 +5,10 @@ import io.murmur.machine.NodeId;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Arrival times of the requests in a batch, so that each reply can say how long its request was here. Belongs to one
-/// lane.
+/// The arrival times of the requests in a batch. Each reply uses them to report how long its request spent on this
+/// node. Each lane has its own instance.
 ///
-/// Replies come in about the order of their requests, so each search starts behind the last match.
+/// Replies are sent in roughly the order of their requests, so each search starts after the previous match.
 final class AskedTimes {
 
     private @Nullable NodeId[] askers = new @Nullable NodeId[64];
@@ -44,7 +44,7 @@ final class AskedTimes {
         waitedMoreNanos += Math.max(0, nanos);
     }
 
-    /// The times of a request; null if it is not in the batch.
+    /// Returns the timing of a request, or null if the request is not in the batch.
     Outbox.@Nullable Asked find(NodeId from, long correlation) {
         for (int i = 0; i < count; i++) {
             int place = next + i < count ? next + i : next + i - count;

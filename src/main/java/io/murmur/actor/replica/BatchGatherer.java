@@ -69,7 +69,7 @@ final class BatchGatherer {
                 : 0;
     }
 
-    /// Whether further requests should wait for the next batch.
+    /// Returns whether further requests should wait for the next batch.
     boolean isFull() {
         return bytes >= BYTES_MAX;
     }
@@ -88,7 +88,7 @@ final class BatchGatherer {
         try {
             batch.add(new Loaded(from, request, StoredObject.ABSENT, objects.remainsOf(request)));
         } catch (IOException corrupt) {
-            LOG.error("What {} has left cannot be told: the index of events is damaged", request.actor(), corrupt);
+            LOG.error("The live events of {} cannot be listed: the index of events is damaged", request.actor(), corrupt);
             refuse(from, request);
         }
     }
@@ -97,8 +97,8 @@ final class BatchGatherer {
         outputs.refuse(from, new ReplicaReply.Refused(request.routing().correlation(), Refusal.ROTTEN));
     }
 
-    /// Whether the object exists but its index row is missing. An exchange may have fetched the object for that reason
-    /// alone.
+    /// Returns whether the object exists but its index row is missing. Anti-entropy may have fetched the object for
+    /// that reason alone.
     private boolean isUnindexed(ReplicaRequest.Change request, StoredObject object) {
         return object.isKnown()
                 && request instanceof ReplicaRequest.Merge merge

@@ -34,20 +34,21 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 
-/// A lane: a persistent actor for the replicas of some of this node's partitions. It decides writes in batches,
-/// and journals each batch as one record.
+/// A lane: the persistent actor that applies all changes to some of this node's leaderless partitions. It receives
+/// change requests from coordinators and background jobs, decides them in batches, and writes each batch to its
+/// journal as one record.
 ///
-/// States:
+/// State transitions:
 /// - Recovering -> Deciding: the journal has been replayed.
-/// - Deciding -> Persisting: all queued requests are decided together, as one batch.
-/// - Persisting -> Deciding: the batch is durable. Only now are replies sent that depend on it. The requests
-///   that arrived meanwhile form the next batch.
+/// - Deciding -> Persisting: all queued requests have been decided together, as one batch.
+/// - Persisting -> Deciding: the batch is durable, and the replies that depend on it are sent. The requests that
+///   arrived in the meantime form the next batch.
 ///
-/// If the disk had no room for a batch, nothing of it was written and no reply was sent. The lane then restarts
+/// If the disk is too full for a batch, no part of the batch is written and no reply is sent. The lane then restarts
 /// from its journal.
 ///
-/// The actor's state is a [LaneState]. Objects are not part of it: they are read from the table, which may
-/// block the thread.
+/// The actor's state is a [LaneState]. It does not contain the objects. They are read from the table, which may block
+/// the thread.
 public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, LaneBatch, LaneState> {
 
     private static final int BATCH_MAX = 512;
@@ -57,26 +58,26 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     private static final long GATHERING_MILLIS_MAX = 20;
 
     public sealed interface Command {
-        /// A node, this one included, requests a change.
+        /// A change request from a node, which may be this node.
         ///
-        /// @param arrivedNanos monotonic time
+        /// @param arrivedNanos the arrival time on the monotonic clock
         record Change(NodeId from, ReplicaRequest.Change request, Deadline deadline, long arrivedNanos)
                 implements Command {}
 
-        /// Asks what the replicas hold durably.
+        /// A query about the durable state of the replicas.
         ///
-        /// @param answer called on the lane's thread, unless something cannot be read; must neither block nor
+        /// @param answer called on the lane's thread, unless some data cannot be read; must neither block nor
         ///     throw
         record Survey(io.murmur.leaderless.antientropy.answer.Survey survey, Consumer<SurveyAnswer> answer)
                 implements Command {}
 
-        /// A segment of a Merkle tree may not match the table. Recompute it.
+        /// Recomputes a segment of a Merkle tree that may not match the table.
         record CorrectTree(int partition, int segment) implements Command {}
 
         /// Requests are waiting in the inbox.
         record Drain() implements Command {}
 
-        /// Size of the object to merge; 0 if there is none.
+        /// Returns the size of the object to merge, or 0 if the command has none.
         default long objectBytes() {
             return this instanceof Change change && change.request() instanceof ReplicaRequest.Merge merge
                     ? merge.object().weight()
@@ -88,12 +89,12 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
 
     private sealed interface Private extends Command {}
 
-    /// Identity and start conditions of a lane.
+    /// The identity and start conditions of a lane.
     ///
-    /// @param partitions the partitions of its replicas
-    /// @param clean whether the node was stopped cleanly the last time
+    /// @param partitions the partitions that the lane owns
+    /// @param clean whether the node's last shutdown was clean
     /// @param lost whether the data directory has lost data
-    /// @param snapshotEvery events between two snapshots; recovery replays about twice as many
+    /// @param snapshotEvery the number of events between two snapshots. Recovery replays about twice this number
     /// @param ready called when the lane has recovered and is ready for requests
     public record Lane(
             int number,
@@ -116,7 +117,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     private final LaneOutputs outputs;
     private final LaneTables tables;
     private final List<ReplicaEvent.TreeCorrected> corrections = new ArrayList<>();
-    /// Survives a restart of the lane, since it describes this process.
+    /// The operations that coordinators have looked up. It covers the whole process, so it survives a lane restart.
     private final OperationWindow lookedUp;
 
     private boolean started;
@@ -172,7 +173,8 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         return decide(state);
     }
 
-    /// No batch is being written, so everything in the state is durable, and the table matches it.
+    /// Handles one command from the inbox. No batch is being written at this point, so the whole state is durable
+    /// and the table matches it.
     private void gather(Command command, LaneState state, Now now) {
         if (command instanceof Command.Survey(var survey, var answer)) {
             tables.answer(state, survey, answer);
@@ -188,8 +190,8 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         }
     }
 
-    /// Runs before any event is created. After a crash, counters may have been sent to other nodes that are
-    /// missing in the journal; they must not be used again.
+    /// Starts the lane after recovery, before it creates any event. After a crash, other nodes may have received
+    /// event counters that are missing from the journal. The lane must not use those counters again.
     private Effect<LaneBatch, LaneState> start(LaneState state) {
         started = true;
         tables.makeTreesWhole(state);

@@ -9,7 +9,8 @@ import io.murmur.storage.RowWriter;
 import io.murmur.storage.StorableEvent;
 import java.util.List;
 
-/// Everything a lane has decided in one batch: one event in its journal. Immutable, except for the time of the write.
+/// All changes that a lane has decided in one batch. They form one event in its journal. Immutable, except for the
+/// time of the write.
 public final class LaneBatch implements StorableEvent {
 
     /// Record tag of lane batches in the journal.
@@ -18,7 +19,8 @@ public final class LaneBatch implements StorableEvent {
     private final List<Recorded> recorded;
     private volatile long writeBeganNanos;
 
-    /// @param recorded in the order of decision; without table rows if read from the journal
+    /// @param recorded the changes in the order in which they were decided. They have no table rows if they were
+    ///     read from the journal
     public LaneBatch(List<Recorded> recorded) {
         this.recorded = List.copyOf(recorded);
     }
@@ -27,7 +29,7 @@ public final class LaneBatch implements StorableEvent {
         return recorded;
     }
 
-    /// When the write to the disk began, in monotonic time. Undefined before the batch is durable.
+    /// Returns the monotonic time at which the disk write began. The value is undefined until the batch is durable.
     long writeBeganNanos() {
         return writeBeganNanos;
     }

@@ -22,19 +22,21 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Carries out what a lane decided. Belongs to one lane.
+/// Executes the outputs of a lane's decisions: it sends replies, publishes notices and updates statistics. Each lane
+/// has its own instance.
 final class LaneOutputs implements Outputs<ReplicaReply> {
 
     private static final Logger LOG = LoggerFactory.getLogger(LaneOutputs.class);
 
-    /// So many keys are remembered, and no more are warned of.
+    /// The maximum number of keys that are remembered for the warning about siblings. Further keys cause no
+    /// warning.
     private static final int WARNED_MAX = 1_000;
 
     private final ReplicaSupplies supplies;
     private final Map<String, Integer> warnedAtTens = new HashMap<>();
     private final Outbox outbox;
     private final AskedTimes asked = new AskedTimes();
-    /// Partitions of the batch that is shown.
+    /// The partitions that the current batch has changed. Used only by [#showApplied].
     private final BitSet touched = new BitSet();
 
     LaneOutputs(ReplicaSupplies supplies) {
@@ -42,28 +44,29 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
         this.outbox = supplies.newOutbox();
     }
 
-    /// A batch begins: its requests waited until now.
+    /// Starts a batch. The queueing time of its requests ends at `nanos`.
     void begin(long nanos) {
         asked.begin(nanos);
     }
 
-    /// A request of the batch.
+    /// Records the arrival of a request in the batch.
     void asked(NodeId from, long correlation, long arrivedNanos) {
         asked.add(from, correlation, arrivedNanos);
     }
 
-    /// The batch waited so long until the disk began with it.
+    /// Records how long the batch waited before its disk write began.
     void waitedForDisk(long nanos) {
         asked.waitMore(nanos);
     }
 
-    /// Runs outputs that wait for nothing, or for what is durable by now.
+    /// Executes outputs and flushes the outbox. Any data that the outputs depend on must already be durable.
     void run(List<Output<ReplicaReply>> outputs) {
         runAll(outputs);
         outbox.flush();
     }
 
-    /// `batch` is durable: to be said before anything that waited for it is run.
+    /// Handles a batch that has become durable. Must be called before the outputs that waited for the batch are
+    /// executed.
     void durable(LaneBatch batch, LaneState state) {
         if (extendsALease(batch)) {
             raiseChainFloor();
@@ -96,7 +99,8 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
         return false;
     }
 
-    /// Before any dot of the new lease can leave: then a database put back to an older state is noticed.
+    /// Records the journal's progress in the identity file, so that a rollback of the database to an older state is
+    /// detected. Must run before any dot of the new lease leaves this node.
     private void raiseChainFloor() {
         try {
             supplies.dataDirectory().raiseChainFloor();
@@ -140,7 +144,7 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
         touched.clear();
     }
 
-    /// What a replica has applied, all of it durable.
+    /// Publishes in the statistics which events a replica has applied. All these events must be durable.
     void show(ReplicaState replica) {
         supplies.statistics().applied(replica.partition(), replica.clock().withoutGaps());
         supplies.statistics().newest(replica.hybridTime());
@@ -150,7 +154,7 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
         outbox.flush();
     }
 
-    /// Refuses what is in no batch.
+    /// Sends the rejection of a request that was not added to a batch.
     void refuse(NodeId to, Message message) {
         outbox.send(to, message);
     }
@@ -201,7 +205,8 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
         }
     }
 
-    /// At ten, twenty and so on, once for each key: every further write to it would fill the log.
+    /// Logs a warning when a key reaches 10 siblings, 20 siblings and so on. A warning for every write would fill
+    /// the log.
     private void warn(ReplicaNotice.ManySiblings many) {
         int tens = many.siblings() / 10;
         boolean isNews = warnedAtTens.getOrDefault(many.key(), 0) < tens;

@@ -5,8 +5,8 @@ import io.murmur.leaderless.replica.ReplicaLimits;
 import java.util.function.Supplier;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 
-/// Encodes the state of a lane at once when a snapshot is taken, since the state changes while the snapshot is being
-/// written.
+/// Converts the state of a lane to and from snapshot bytes. The state is encoded as soon as the snapshot is taken,
+/// because it keeps changing while the snapshot is written.
 final class LaneSnapshots implements SnapshotAdapter<LaneState> {
 
     private final Supplier<LaneState> empty;

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads from the table what a lane needs besides objects: its live events, and the rows for rebuilding a Merkle tree.
-/// Belongs to one lane. Reads may block.
+/// Performs a lane's table reads other than loading objects. It lists live events, and reads the rows from which a
+/// Merkle tree is rebuilt. Each lane has its own instance. Reads may block.
 final class LaneTables {
 
     private static final Logger LOG = LoggerFactory.getLogger(LaneTables.class);
@@ -67,8 +67,8 @@ final class LaneTables {
         }
     }
 
-    /// The correction that makes a tree segment match the table; empty if it matches already, or if rows cannot be
-    /// read.
+    /// Returns the correction that makes a tree segment match the table. The result is empty if the segment already
+    /// matches, or if its rows cannot be read.
     Optional<ReplicaEvent.TreeCorrected> correctionOf(LaneState state, int partition, int segment) {
         ReplicaState replica = state.replica(partition);
         Long sum = sumOf(partition, segment);

@@ -25,8 +25,8 @@ final class ObjectLoader {
 
     private static final Logger LOG = LoggerFactory.getLogger(ObjectLoader.class);
 
-    /// Each damaged key is logged once, so that a busy one does not fill the log. This is the maximum number of
-    /// remembered keys.
+    /// The maximum number of damaged keys that are logged. Each key is logged only once, so that a busy key does
+    /// not fill the log.
     private static final int TOLD_MAX = 1_000;
 
     private final ObjectTable table;
@@ -41,7 +41,8 @@ final class ObjectLoader {
         this.listener = listener;
     }
 
-    /// The durable object of `key`; [StoredObject#ABSENT] if there is none; null if it is damaged.
+    /// Returns the durable object of `key`. Returns [StoredObject#ABSENT] if there is none, and null if it is
+    /// damaged.
     @Nullable
     StoredObject load(int partition, Key key) {
         try {
@@ -52,8 +53,8 @@ final class ObjectLoader {
             listener.accept(new ReplicaNotice.RowDamaged(partition, key));
             if (told.size() < TOLD_MAX && told.add(key)) {
                 LOG.error(
-                        "The stored object of key \"{}\" in partition {} is damaged and is not shown to anybody: {}."
-                                + " It is restored from the other replicas",
+                        "The stored object of key \"{}\" in partition {} is damaged and will not be served: {}."
+                        + " It will be restored from the other replicas",
                         key,
                         partition,
                         corrupt.getMessage());
@@ -62,15 +63,16 @@ final class ObjectLoader {
         }
     }
 
-    /// What is wrong with the rows of `key`; null if they are consistent.
+    /// Returns the damage in the rows of `key`, or null if the rows are consistent.
     ///
-    /// @throws IOException when the dot index cannot be read
+    /// @throws IOException if the dot index cannot be read
     Loaded.@Nullable Damage damageOf(int partition, Key key) throws IOException {
         IndexRow index = indexRow(table, partition, key);
         if (isObjectOf(index, partition, key)) {
             return null;
         }
-        // A restore relies on this replica not having acknowledged anything with the row in the meantime.
+        // Evict the cached object. A restore is safe only if this replica acknowledges nothing based on the row in
+        // the meantime.
         table.evict(partition, key);
         List<Dot> dots = table.dotsOf(partition, key);
         return index == null
@@ -78,9 +80,9 @@ final class ObjectLoader {
                 : new Loaded.Damage(index.digest().content(), index.expiresAt() != IndexRow.DELETED_AT, dots);
     }
 
-    /// The first live event in a range that is to be declared void; null if there is none.
+    /// Returns the first live event in the range that `request` wants to declare void, or null if there is none.
     ///
-    /// @throws IOException when the dot index cannot be read
+    /// @throws IOException if the dot index cannot be read
     Loaded.@Nullable Damage remainsOf(ReplicaRequest.VoidVote request) throws IOException {
         var living = table.dots(request.routing().partition(), request.actor(), request.from(), request.to(), 1);
         return living.isEmpty()
@@ -101,7 +103,7 @@ final class ObjectLoader {
         }
     }
 
-    /// The index row of `key`; null if there is none, or it cannot be read.
+    /// Returns the index row of `key`, or null if the row is missing or cannot be read.
     @Nullable
     IndexRow indexRow(int partition, Key key) {
         return indexRow(table, partition, key);

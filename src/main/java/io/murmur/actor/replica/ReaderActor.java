@@ -27,22 +27,23 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/// Answers read requests from durable data, independently of the lanes, so that a read never waits for a sync.
+/// The actor that serves the read requests of coordinators from durable data. It is independent of the lanes, so that
+/// a read never waits for a disk sync.
 ///
-/// It has no state. Reads of the table may block; it runs on the dispatcher of the readers.
+/// The actor has no state. Table reads may block, so it runs on the readers' own dispatcher.
 public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Command> {
 
     private static final int BATCH_MAX = 128;
-    /// Total size of the objects read in one turn. After that, the coordinators get a chance to process them,
-    /// and to refuse more.
+    /// The maximum total size of the objects that are read in one batch. The coordinators then get a chance to
+    /// process the objects, and to pause further reads.
     private static final int BATCH_BYTES_MAX = 4 << 20;
     private static final long WAIT_MILLIS_MAX = 1_000;
     private static final long WAIT_NANOS = 100_000;
 
     public sealed interface Command {
-        /// A node, this one included, wants to read.
+        /// A read request from a node, which may be this node.
         ///
-        /// @param arrivedNanos monotonic time
+        /// @param arrivedNanos the arrival time on the monotonic clock
         record Look(NodeId from, ReplicaRequest.Look request, Deadline deadline, long arrivedNanos)
                 implements Command {}
 
@@ -97,8 +98,8 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
         return this;
     }
 
-    /// Waits while the coordinators have not processed earlier objects. Readers have threads of their own, and
-    /// could otherwise fill the memory.
+    /// Waits while the coordinators have a backlog of objects. Readers have their own threads, and could otherwise
+    /// fill the memory.
     private void awaitRoom() {
         long untilNanos = supplies.clock().now().nanosAfterMillis(WAIT_MILLIS_MAX);
         while (supplies.ways().local().isBehind() && !supplies.clock().now().hasReached(untilNanos)) {
@@ -115,7 +116,7 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
         ReplicaReply reply = objectionTo(look.request());
         if (reply == null) {
             reply = look(look.request(), look.request().routing());
-            // Under the next epoch the rows may have been dropped while they were read.
+            // Check again: a new epoch may have dropped the rows while they were being read.
             reply = Objects.requireNonNullElse(objectionTo(look.request()), reply);
         }
 
@@ -157,8 +158,10 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
                 : new ReplicaReply.HeldDigest(routing.correlation(), ObjectDigest.of(object));
     }
 
-    /// The clock is read before the object: then the object contains at least all events in that clock. The
-    /// clock of a joining node may cover events whose rows it has once handed over.
+    /// Reads an object, and reports whether this replica may lack events that the client has seen.
+    ///
+    /// The clock is read before the object, so the object contains at least all events in that clock. A joining
+    /// node always counts as behind, because its clock may cover events whose rows it handed off earlier.
     private ReplicaReply readAfter(ReplicaRequest.ReadAfter after, Routing routing) {
         boolean isBehind = supplies.cluster().get().isJoining(routing.partition())
                 || !supplies.statistics().applied(routing.partition()).dominates(after.seen());
@@ -170,8 +173,9 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
 
     private ReplicaReply listRows(ReplicaRequest.ListRows list) {
         RowPage page = new RowPage(list);
-        // Most partitions have no key of a small database, and need not be read to find none.
-        // A disk fault can make a count too low, so database 0 is read unless others would be read in its place.
+        // A small database has no keys in most partitions, so skip the scan if the key count is 0. A disk fault can
+        // make the count too low. Database 0 is therefore still scanned, unless the scan would have to read the keys
+        // of other databases.
         KeyCounts keys = supplies.statistics().livingKeys(list.routing().partition());
         if (keys.in(list.database()) == 0 && (list.database() != 0 || keys.total() > 0)) {
             return page.listed();

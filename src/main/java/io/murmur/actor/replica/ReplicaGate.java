@@ -6,11 +6,12 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Tells what the replicas of this node may do at the moment. Thread-safe.
+/// Decides which requests the replicas of this node may serve at the moment. Thread-safe.
 ///
-/// While the data directory lacks data, or may be an old copy or that of a running node, replicas apply merges but do
-/// not answer reads or acknowledge writes. If the disk is full, they refuse all changes but removals. If the clock of
-/// the node is wrong, they create no events.
+/// - While the data directory lacks data, or may be an old copy or a copy of a running node, replicas apply merges.
+///   They neither serve reads nor acknowledge writes.
+/// - While the disk is full, they reject all changes except removals.
+/// - While the node's clock is wrong, they create no events.
 public final class ReplicaGate {
 
     private final BooleanSupplier hasRoom;
@@ -19,14 +20,15 @@ public final class ReplicaGate {
     private final BooleanSupplier isClockOff;
     private final BooleanSupplier recovers;
 
-    /// For a cluster in which no data directory was declared lost.
+    /// Creates a gate for a cluster in which no data directory was declared lost.
     public ReplicaGate(BooleanSupplier hasRoom, BooleanSupplier answers, BooleanSupplier isClockOff) {
         this(hasRoom, () -> false, answers, isClockOff, () -> false);
     }
 
-    /// @param hasReserve whether a full disk still has enough of its reserve for removals
-    /// @param answers false while the data directory is incomplete, or no other node has confirmed this one's start
-    /// @param recovers whether it is being filled after data directories were declared lost
+    /// @param hasReserve returns whether a full disk still has enough reserved space for removals
+    /// @param answers returns false while the data directory is incomplete, or while no other node has confirmed
+    ///     this node's start
+    /// @param recovers returns whether this node is being refilled after data directories were declared lost
     public ReplicaGate(
             BooleanSupplier hasRoom,
             BooleanSupplier hasReserve,
@@ -40,7 +42,7 @@ public final class ReplicaGate {
         this.isClockOff = isClockOff;
     }
 
-    /// All reasons to refuse changes; empty if there are none.
+    /// Returns all reasons to reject changes. The set is empty if changes are allowed.
     Set<Refusal> closedForChanges() {
         boolean full = !hasRoom.getAsBoolean();
         boolean lacking = !answers.getAsBoolean();
@@ -55,7 +57,7 @@ public final class ReplicaGate {
         return reasons;
     }
 
-    /// Whether the disk is full, but takes changes that delete keys or elements.
+    /// Returns whether the disk is full but still accepts changes that delete keys or elements.
     boolean takesRemovals() {
         return !hasRoom.getAsBoolean() && hasReserve.getAsBoolean();
     }
@@ -66,18 +68,19 @@ public final class ReplicaGate {
         }
     }
 
-    /// Whether the data on this node is complete, and surely that of the only process with its name.
+    /// Returns whether this node's data is complete, and this process is confirmed as the only one with its node
+    /// name.
     public boolean isSource() {
         return answers.getAsBoolean();
     }
 
-    /// Whether other nodes may copy data from this one. After data directories were declared lost, the remaining nodes
-    /// copy from each other although none is complete.
+    /// Returns whether other nodes may copy data from this node. After data directories were declared lost, the
+    /// remaining nodes copy from each other although none of them is complete.
     public boolean mayTell() {
         return isSource() || recovers.getAsBoolean();
     }
 
-    /// Why reads are refused; null if they are not.
+    /// Returns the reason to reject reads, or null if reads are allowed.
     @Nullable
     Refusal closedForLooks() {
         return answers.getAsBoolean() ? null : Refusal.BOOTSTRAPPING;

@@ -57,50 +57,52 @@ public final class ReplicaStatistics {
         damaged.increment();
     }
 
-    /// Keys of `partition` with a visible value; none for a partition without a replica here.
+    /// Returns the number of keys in `partition` that have a visible value. The counts are 0 if this node has no
+    /// replica of the partition.
     public KeyCounts livingKeys(int partition) {
         KeyCounts known = livingKeys.get(partition);
         return known == null ? KeyCounts.NONE : known;
     }
 
-    /// The events of `partition` that are applied and durable here, up to one for each actor; empty before its lane
-    /// has started.
+    /// Returns, for each writer, the counter up to which all events of `partition` are applied and durable on this
+    /// node. The result is empty until the partition's lane has started.
     VersionVector applied(int partition) {
         VersionVector known = applied.get(partition);
         return known == null ? VersionVector.EMPTY : known;
     }
 
-    /// The hybrid time of the newest write on this node; 0 if there is none.
+    /// Returns the hybrid time of the newest write on this node, or 0 if there is none.
     public long newest() {
         return newest.get();
     }
 
-    /// Batches of all lanes. [#changes] divided by this is the average batch size.
+    /// Returns the number of batches of all lanes. [#changes] divided by this number is the average batch size.
     public long batches() {
         return batches.sum();
     }
 
-    /// Requests decided.
+    /// Returns the number of change requests that the lanes have decided.
     public long changes() {
         return changes.sum();
     }
 
-    /// Events created by this node: writes, deletes and expiries that it coordinated.
+    /// Returns the number of events that this node has created, for the writes, deletes and expiries that it
+    /// coordinated.
     public long namedCount() {
         return named.sum();
     }
 
-    /// Requests dropped because their deadline had passed.
+    /// Returns the number of requests that were dropped because their deadline had passed.
     public long expiredCount() {
         return expired.sum();
     }
 
-    /// Damaged rows found in reads.
+    /// Returns the number of damaged rows that reads have found.
     public long damagedCount() {
         return damaged.sum();
     }
 
-    /// Objects read for coordinators.
+    /// Returns the number of objects that were read for coordinators.
     public long reads() {
         return reads.sum();
     }

@@ -12,12 +12,12 @@ import io.murmur.wire.FrameLimits;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// What all lanes and readers of a node share.
+/// The dependencies that all lanes and readers of a node share.
 ///
-/// @param cluster the current state of the cluster
-/// @param gate what replicas may do at the moment
+/// @param cluster returns the current state of the cluster
+/// @param gate decides which requests the replicas may serve at the moment
 /// @param stored called on a lane's thread for each durable change of a row; must neither block nor throw
-/// @param stops stop the node at once
+/// @param stops the callbacks that stop the node immediately
 public record ReplicaSupplies(
         ActorId self,
         DataDirectory dataDirectory,
@@ -32,10 +32,10 @@ public record ReplicaSupplies(
         FrameLimits frames,
         Stops stops) {
 
-    /// Stop the node because it is unsafe to continue. Both take the reason as a sentence.
+    /// Callbacks that stop the node because it is unsafe to continue. Both take a message that gives the reason.
     ///
-    /// @param fatal the node may be started again
-    /// @param oldCopy the data directory is an old copy, and must not be used again
+    /// @param fatal stops a node that may be started again
+    /// @param oldCopy stops a node whose data directory is an old copy and must not be used again
     public record Stops(Consumer<String> fatal, Consumer<String> oldCopy) {}
 
     public Outbox newOutbox() {

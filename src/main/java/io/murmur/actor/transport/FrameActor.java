@@ -22,7 +22,8 @@ public final class FrameActor extends AbstractMatchingBehavior<FrameActor.Comman
 
     private final FrameIntake intake;
 
-    /// The actor accepts frames only, because they arrive without a wrapper.
+    /// Creates the actor. Its message type is [Frame], because frames arrive from other nodes without a command
+    /// wrapper.
     public static Behavior<Frame> create(FrameIntake intake) {
         Behavior<Command> behavior = Behaviors.setup(context -> new FrameActor(context, intake));
         return Behaviors.transformMessages(

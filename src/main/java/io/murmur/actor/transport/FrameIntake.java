@@ -22,7 +22,7 @@ import io.murmur.wire.message.MessageKind;
 /// frames has its own instance.
 public final class FrameIntake {
 
-    /// Where messages and notices are delivered.
+    /// The receivers of messages and notices, and the identity of this node.
     public record Ways(
             LocalIdentity localIdentity, LocalActors local, MembershipMessages greetings, FrameStatistics statistics) {}
 
@@ -33,7 +33,7 @@ public final class FrameIntake {
     private FrameDecoder decoder;
     private ClusterId decodesFor;
 
-    /// @param outbox for immediate refusals
+    /// @param outbox sends the replies to requests that are rejected immediately
     public FrameIntake(Ways ways, Outbox outbox, FrameLimits limits) {
         this.ways = ways;
         this.outbox = outbox;
@@ -43,7 +43,7 @@ public final class FrameIntake {
         this.decoder = new FrameDecoder(limits, decodesFor, check);
     }
 
-    /// Checks and delivers a frame. Never throws, whatever its bytes.
+    /// Checks and delivers a frame. Never throws, whatever bytes the frame contains.
     public void take(Frame frame) {
         switch (decoderOfNow().decode(frame)) {
             case FrameDecoder.Decoded decoded -> {
@@ -57,7 +57,7 @@ public final class FrameIntake {
         }
     }
 
-    /// The node may have joined its cluster since the last frame.
+    /// Returns the decoder for the node's current cluster. The node may have joined a cluster since the last frame.
     private FrameDecoder decoderOfNow() {
         ClusterId cluster = ways.localIdentity().cluster();
         if (!cluster.equals(decodesFor)) {
@@ -72,7 +72,8 @@ public final class FrameIntake {
         if (!decoded.header().isGreeting()) {
             ways.greetings().heard(sender);
         } else if (decoded.messages().size() > 1 && decoded.messages().getLast().message() instanceof LevelTold level) {
-            // The sender's level comes last, but decides whether its heartbeat or request to join is accepted.
+            // The sender's feature level is the last message of the frame. Deliver it first, because it decides
+            // whether the sender's heartbeat or join request is accepted.
             ways.greetings().greeted(decoded.header(), level);
         }
         for (FramedMessage framed : decoded.messages()) {

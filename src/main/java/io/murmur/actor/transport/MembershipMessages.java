@@ -5,18 +5,18 @@ import io.murmur.machine.NodeId;
 import io.murmur.wire.FrameHeader;
 import org.jspecify.annotations.Nullable;
 
-/// Tells the membership of a node about received frames. Thread-safe.
+/// Notifies the membership code of a node about received frames. Thread-safe.
 public interface MembershipMessages {
 
-    /// A message for whatever node listens at this address.
+    /// Receives a message that is addressed to whichever node listens at this address.
     void greeted(FrameHeader header, Message message);
 
-    /// A frame of another member was accepted.
+    /// Reports that a frame from another member was accepted.
     void heard(NodeId sender);
 
-    /// A frame was dropped.
+    /// Reports that a frame was dropped.
     ///
-    /// @param header the part that could be decoded
-    /// @param detail a sentence for the log
+    /// @param header the header of the frame, or null if it could not be decoded
+    /// @param detail a message for the log
     void dropped(@Nullable FrameHeader header, String detail);
 }

@@ -18,21 +18,23 @@ import org.apache.pekko.actor.typed.javadsl.AbstractMatchingBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/// Carries messages that fit into no frame, in pieces. Owns the [LargeMessages] of the node; after a restart the
-/// pieces on their way are lost, and protocols repeat what matters.
+/// The actor that sends and receives messages that are too large for a frame, by splitting them into chunks. It owns
+/// the node's [LargeMessages].
+///
+/// Chunks in flight are lost at a restart. The protocols resend important messages.
 public final class TransferActor extends AbstractMatchingBehavior<TransferActor.Command> {
 
     private static final int BATCH_MAX = 128;
     private static final Duration TICK = Duration.ofMillis(50);
 
     public sealed interface Command {
-        /// An outbox has something that is too large for it.
+        /// A message that an outbox could not fit into a frame.
         record Offer(NodeId to, FramedMessage message) implements Command {}
 
-        /// Another node spoke of a large message.
+        /// A message from another node that belongs to the transfer of a large message.
         record TakeChunk(NodeId from, ChunkMessage message) implements Command {}
 
-        /// Something waits in the inbox.
+        /// Commands are waiting in the inbox.
         record Drain() implements Command {}
     }
 
@@ -40,9 +42,10 @@ public final class TransferActor extends AbstractMatchingBehavior<TransferActor.
 
     private sealed interface Private extends Command {}
 
-    /// What the actor works with.
+    /// The dependencies of the actor.
     ///
-    /// @param local gets what arrives whole, and what must be said in place of who never got it
+    /// @param local receives each complete message. It also receives the failure reply to a request that never
+    ///     reached its destination
     public record Supplies(
             LargeMessages messages, PeerDirectory peers, Outbox outbox, LocalActors local, NodeClock clock) {}
 
@@ -52,7 +55,8 @@ public final class TransferActor extends AbstractMatchingBehavior<TransferActor.
     private final TransferOutputs outputs;
     private Now now;
 
-    /// What outboxes put large messages into. What does not fit is lost, as it would be on the way.
+    /// Returns the sender to which outboxes pass their large messages. If the inbox is full, the message is
+    /// dropped, as if the network had lost it.
     public static LargeMessageSender mailOf(Inbox<Command> inbox) {
         return (to, message) -> {
             var _ = inbox.offer(new Command.Offer(to, message));

@@ -62,8 +62,8 @@ final class TransferOutputs implements Outputs<TransferResult> {
         }
     }
 
-    /// Replies with a failure only if the receiver surely did not get the message. Otherwise the sender has to wait
-    /// for its timeout.
+    /// Sends a failure reply to the local sender of a request, but only if the receiver certainly did not get the
+    /// request. Otherwise the sender has to wait for its timeout.
     private void tellWhoWaits(TransferResult.GivenUp givenUp) {
         Subject subject = givenUp.subject();
         MessageKind kind = MessageKind.ofTag(subject.tag());
