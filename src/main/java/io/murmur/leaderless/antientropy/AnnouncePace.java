@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Decides when this node announces to the next peer what it holds. Mutable, owned by one `ExchangeMachine`.
+/// Decides when this node sends its next announcement, which is a digest of its data, to a peer. Mutable, owned by
+/// one `ExchangeMachine`.
 ///
-/// Announcements are one interval apart until every peer is known to hold the same data. Then the interval doubles
-/// each time, up to eight times its length. It is reset when data changes here, a peer reports a difference, or a peer
-/// appears or disappears: Trickle (RFC 6206). While a peer is away or behind, the interval does not grow, so that
-/// replicas converge soon after a network partition.
+/// The schedule follows Trickle (RFC 6206). Announcements are one interval apart until every peer is known to hold
+/// the same data. Then the interval doubles each time, up to eight times its base length. It is reset when this
+/// node's data changes, when a peer reports a difference, or when a peer appears or disappears. The interval does not
+/// grow while a peer is unreachable or behind, so replicas converge soon after a network partition.
 public final class AnnouncePace {
 
     private static final int INTERVALS_MAX = 8;
@@ -32,10 +33,10 @@ public final class AnnouncePace {
         dueNanos = now.nanosAfterMillis(phaseMillis);
     }
 
-    /// Whether an announcement is due. If so, schedules the next one.
+    /// Returns whether an announcement is due, and if so schedules the next one.
     ///
-    /// @param seen changes whenever this node's replicas or the set of reachable nodes do
-    /// @param peers the nodes that share partitions with this one
+    /// @param seen a number that changes whenever this node's replicas or the set of reachable nodes change
+    /// @param peers the nodes that share partitions with this node
     public boolean takeTurn(long seen, List<NodeId> peers, Now now) {
         if (seen != changes) {
             changes = seen;
@@ -49,12 +50,12 @@ public final class AnnouncePace {
         return true;
     }
 
-    /// A peer holds the same data.
+    /// Records that `peer` holds the same data as this node.
     public void agrees(NodeId peer) {
         agreed.add(peer);
     }
 
-    /// A peer holds different data.
+    /// Records a difference, and resets the interval.
     public void differs(Now now) {
         agreed.clear();
         if (intervals > 1) {

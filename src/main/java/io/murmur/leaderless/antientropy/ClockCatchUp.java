@@ -16,20 +16,25 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Fetches the events of some partitions that the peer has applied and this node has not.
+/// The phase of an exchange that uses partition clocks to fetch the events that the peer has applied and this node
+/// has not.
 ///
-/// Steps: wait for writes that are still on their way -> read the own clocks -> request a page of the events that the
-/// peer has beyond them -> store it, while the next page is requested -> when no partition is left, wait until all
-/// pages are stored. The own clocks are read again from time to time, since clients' writes arrive meanwhile. While
-/// the node is busy with clients, there is a pause after each page ([Budget]).
+/// Steps:
+/// 1. Wait for writes that are still in flight.
+/// 2. Read this node's clocks. They are read again periodically, because client writes keep arriving.
+/// 3. Request a page of the events that the peer has beyond these clocks.
+/// 4. Store the page while the next page is requested. If the node is busy with clients, pause after each page
+///    ([Budget]).
+/// 5. When no partition is left, wait until all pages are stored.
 ///
-/// Once all pages of a partition are stored, this node's clock adopts the dots that were requested. That is safe
-/// because each of them was alive at the peer and is now stored here, or had been superseded by another event of the
-/// peer's clock. The last page of a partition covers the peer's whole clock at one moment. So the superseding event
-/// was requested or known, too, and at the end of such a chain there is an event that is stored here.
+/// Once all pages of a partition are stored, this node *adopts* the requested dots: it adds them to its clock. This
+/// is safe for the following reason. Each dot was either live at the peer, and is now stored here, or it was
+/// superseded by another event in the peer's clock. The last page of a partition covers the peer's whole clock at one
+/// moment, so the superseding event was also requested or already known. Every such chain ends in an event that is
+/// stored here.
 public final class ClockCatchUp implements ExchangePhase {
 
-    /// Maximum number of requests that an exchange sends to a lane at once.
+    /// The maximum number of adoption requests that an exchange sends to the lanes at once.
     private static final int ADOPTIONS_AT_ONCE = 256;
 
     private static final long REFRESH_MILLIS = 2_000;
@@ -58,12 +63,12 @@ public final class ClockCatchUp implements ExchangePhase {
     private final List<Integer> differentDespiteClocks = new ArrayList<>();
     private final List<Integer> unexplained = new ArrayList<>();
     private Phase phase = Phase.SETTLING;
-    /// A page that waits until the previous one is stored.
+    /// A received page that waits until the previous page is stored.
     private SyncReply.@Nullable MissingSent held;
-    /// When to read the own clocks again.
+    /// The time at which this node's clocks are read again.
     private long askSelfNanos;
 
-    /// A partition in which events may be missing.
+    /// The progress of one partition in which events may be missing.
     private static final class Catching {
         private ReplicaClock own;
         private PartitionClock known = new PartitionClock();
@@ -90,13 +95,13 @@ public final class ClockCatchUp implements ExchangePhase {
         }
     }
 
-    /// @param kit names the peer
+    /// @param kit the context of the exchange, which names the peer
     public ClockCatchUp(Kit kit, List<Integer> partitions) {
         this(kit, partitions, null);
     }
 
-    /// @param copied for one partition: the events that need not be fetched, in place of the own clock. Those that
-    ///     are fetched are added when all of them are stored
+    /// @param copied the events that need not be fetched, or null to use this node's clock instead. Allowed only
+    ///     with a single partition. The fetched events are added to it once all of them are stored
     ClockCatchUp(Kit kit, List<Integer> partitions, @Nullable PartitionClock copied) {
         this.copied = copied;
         this.kit = kit;
@@ -207,7 +212,7 @@ public final class ClockCatchUp implements ExchangePhase {
             out.publish(new ExchangeNotice.Fetched(kit.peer(), sent.objects().size(), bytes, true));
         }
         sent.replicas().forEach(this::note);
-        // The peer has another epoch of the partition map, or is no longer a replica.
+        // The peer is in another epoch of the partition map, or is no longer a replica.
         if (sent.replicas().isEmpty()) {
             left.clear();
         }
@@ -245,8 +250,8 @@ public final class ClockCatchUp implements ExchangePhase {
         }
     }
 
-    /// Clock and root of both nodes can be compared only if no events were missing. Otherwise they belong to different
-    /// moments.
+    /// Classifies a finished partition. The Merkle roots of the two nodes can be compared only if no events were
+    /// missing. Otherwise the roots describe different moments.
     private void judge(Catching catching, SyncReply.Looked looked) {
         boolean sameClock = catching.looked.isEmpty() && looked.coversKnown();
         int partition = looked.partition();
@@ -270,7 +275,8 @@ public final class ClockCatchUp implements ExchangePhase {
         });
     }
 
-    /// Whether all pages so far are stored. If so, sends the adoptions of finished partitions.
+    /// Returns whether all pages so far are stored and no adoption is left to send. Once the pages are stored, it
+    /// sends the adoptions of finished partitions.
     private boolean hasStoredAll(Now now, Outputs<ExchangeNotice> out) {
         if (kit.stores().isDone()) {
             adopt(now, out);
@@ -288,28 +294,28 @@ public final class ClockCatchUp implements ExchangePhase {
         }
     }
 
-    /// Partitions in which this node has applied everything that the peer had applied.
+    /// Returns the partitions in which this node has applied every event that the peer had applied.
     public List<Integer> caughtUp() {
         caughtUp.removeIf(kit.stores()::isLeftOut);
         return caughtUp;
     }
 
-    /// The state of the own replicas when it was read last.
+    /// Returns the state of this node's replicas when it was last read.
     SortedMap<Integer, FetchedObjects.Standing> standings() {
         return standings;
     }
 
-    /// Partitions whose clocks and contents were equal.
+    /// Returns the partitions whose clocks and contents were equal.
     List<Integer> alike() {
         return alike;
     }
 
-    /// Partitions with equal clocks and different contents.
+    /// Returns the partitions with equal clocks but different contents.
     List<Integer> differentDespiteClocks() {
         return differentDespiteClocks;
     }
 
-    /// The other partitions. Their clocks differed, which may or may not explain all differences.
+    /// Returns the partitions whose clocks differed. The clocks may or may not explain all differences in them.
     List<Integer> unexplained() {
         return unexplained;
     }

@@ -11,17 +11,18 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the items of a scope in which this node and its peer differ, by set reconciliation
-/// ([io.murmur.leaderless.merkle.Sketch]).
+/// The phase of an exchange that finds the items of a [Scope] in which this node and its peer differ. It uses set
+/// reconciliation ([io.murmur.leaderless.merkle.Sketch]).
 ///
-/// Steps: list the own items -> request a sketch of the peer's items, with more symbols each time until they are
-/// enough. If a sketch would be longer than the plain list, the list is requested. Each request starts from the first
-/// symbol, since the peer keeps no state and its items may have changed.
+/// It first lists this node's items. Then it requests a sketch of the peer's items, with more symbols each time,
+/// until the difference can be decoded. If a sketch would be longer than the plain list, it requests the list
+/// instead. Each request starts from the first symbol, because the peer keeps no state and its items may have
+/// changed.
 final class Comparison implements ExchangePhase {
 
     static final int SYMBOLS_FIRST = 8;
 
-    /// Factor for the number of symbols if a sketch allows no estimate.
+    /// The factor by which the number of symbols grows if a sketch gives no estimate of the difference.
     private static final int GROWTH = 8;
 
     private static final int SYMBOLS_MAX = 8192;
@@ -92,7 +93,7 @@ final class Comparison implements ExchangePhase {
         if (found.complete()) {
             difference = found.items();
         } else {
-            // 1.4 to 1.7 symbols for each item, and some more because the estimate is not exact.
+            // Decoding needs 1.4 to 1.7 symbols for each item. Add a few more, because the estimate is not exact.
             int needed = found.estimate() == 0 ? symbols * GROWTH : found.estimate() * 8 / 5 + SYMBOLS_FIRST;
             askPeer(Math.max(needed, symbols + symbols / 2), now, out);
         }
@@ -100,7 +101,7 @@ final class Comparison implements ExchangePhase {
 
     @Override
     public void advance(Now now, Outputs<ExchangeNotice> out) {
-        // It only waits for answers.
+        // Nothing to do: this phase only waits for replies.
     }
 
     @Override
@@ -108,17 +109,17 @@ final class Comparison implements ExchangePhase {
         return difference != null || isTooMuch;
     }
 
-    /// Whether the difference is too large to be found. Then a smaller scope must be compared.
+    /// Returns whether the difference is too large to be found. The caller must then compare a smaller scope.
     boolean isTooMuch() {
         return isTooMuch;
     }
 
-    /// The items that only one of the two nodes has.
+    /// Returns the items that only one of the two nodes has.
     ItemList difference() {
         return difference == null ? new ItemList() : difference;
     }
 
-    /// The items of this node.
+    /// Returns the items of this node.
     ItemList mine() {
         return mine;
     }

@@ -18,11 +18,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// One exchange with one peer: makes this node's replicas hold what the peer's hold. The package comment has an
-/// overview.
+/// One anti-entropy exchange with one peer. It fetches the data that the peer's replicas have and this node's
+/// replicas lack. [ExchangeMachine] starts it, and the package comment gives an overview.
 ///
-/// Phases: [Comparison] of partitions -> [ClockCatchUp] -> [PurgedKeyCleanup], if this node has lost data ->
-/// [KeyCatchUp], if clocks do not explain all differences -> done. A failure in any phase ends the exchange.
+/// The phases are listed below. A failure in any phase ends the exchange.
+/// 1. [Comparison] finds the partitions that differ.
+/// 2. [ClockCatchUp] fetches the events that the clocks show to be missing.
+/// 3. [PurgedKeyCleanup] runs only if this node has lost data.
+/// 4. [KeyCatchUp] runs only if the clocks do not explain all differences.
 final class Exchange {
 
     private final ExchangePhase.Kit kit;
@@ -32,8 +35,9 @@ final class Exchange {
     private int differing;
     private final TreeMap<Integer, FetchedObjects.Standing> suspects = new TreeMap<>();
 
-    /// The partitions in which this node may still hold what the peer has purged. If a key is written during a
-    /// [KeyCatchUp], that takes it for a write on its way, and so does not show the two nodes to agree.
+    /// The partitions in which this node may still hold keys that the peer has purged. They are never reported as
+    /// agreed. If such a key is written during a [KeyCatchUp], that phase mistakes the difference for a write in
+    /// flight, so its result does not prove that the two nodes agree.
     private final Set<Integer> unweeded = new TreeSet<>();
 
     /// @param cluster the state of the cluster when the exchange begins

@@ -8,20 +8,21 @@ import io.murmur.machine.NodeId;
 /// The inputs of [ExchangeMachine].
 public sealed interface ExchangeInput {
 
-    /// Another node announced a digest of what it holds.
+    /// Another node has announced a digest of its data.
     record Announced(NodeId from, SyncMessage.Announced announcement) implements ExchangeInput {}
 
-    /// A node, this one included, answered a request.
+    /// A node, which may be this node, has replied to a request.
     record Answered(NodeId from, SyncReply reply) implements ExchangeInput {}
 
     /// A replica of this node has stored or refused a fetched object.
     record Stored(ReplicaReply reply) implements ExchangeInput {}
 
-    /// Time has passed.
+    /// A timer tick.
     ///
-    /// @param sourcesNeeded number of peers with which this node must catch up because it lost data; 0 if it lost
-    ///     none
-    /// @param clients running client operations at this node or at the one it fetches from, whichever are more
-    /// @param changes changes whenever this node's replicas or the set of reachable nodes do
+    /// @param sourcesNeeded the number of peers with which this node must catch up because it lost data, or 0 if it
+    ///     lost none
+    /// @param clients the number of client operations in flight on this node or on the peer that it fetches from,
+    ///     whichever is higher
+    /// @param changes a number that changes whenever this node's replicas or the set of reachable nodes change
     record Ticked(int sourcesNeeded, int clients, long changes) implements ExchangeInput {}
 }

@@ -19,14 +19,15 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// All exchanges of one node: announces what it holds to one peer after another, and starts an exchange with
-/// each peer whose announcement differs from what this node holds. At most one with each.
+/// The anti-entropy state machine of one node, run by the background actor. It announces a digest of this node's data
+/// to each peer in turn. When a peer announces a different digest, it starts an [Exchange] with that peer. One
+/// exchange runs at a time.
 ///
-/// Questions to this node are sent like those to others, to its own [NodeId], and so is what is to be stored.
-/// Not thread-safe.
+/// The machine reaches this node's own replicas by sending messages to its own [NodeId], both to query them and to
+/// store fetched data. Not thread-safe.
 public final class ExchangeMachine implements ClusterMachine<ExchangeInput, ExchangeNotice> {
 
-    /// So many announcements in a row are not followed up because the peer seems to be behind.
+    /// The maximum number of consecutive announcements that are ignored because the peer seems to be behind.
     private static final int SKIPS_MAX = 2;
 
     private final NodeId self;
@@ -36,8 +37,8 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
     private final DialogueTable dialogues;
     private final TreeMap<NodeId, Integer> skipped = new TreeMap<>();
     private final TreeMap<Long, Purpose> purposes = new TreeMap<>();
-    /// Who announced something else while an exchange with another was going on: they might come at such a
-    /// moment each time (found by simulation).
+    /// The peers that announced a different digest while an exchange with another peer was running. Without this
+    /// queue, a peer whose announcements always arrive at such a moment would never get an exchange.
     private final LinkedHashSet<NodeId> waiting = new LinkedHashSet<>();
 
     private final PurgeEvidence denials = new PurgeEvidence();
@@ -48,10 +49,10 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
     private int nextPeer;
     private boolean isStarted;
 
-    /// What this node holds is being asked of its replicas, to announce it to `peer` or to judge what `peer`
-    /// announced.
+    /// The reason for a pending request for this node's own digest. The digest is either announced to `peer`, or
+    /// compared with the announcement of `peer`.
     ///
-    /// @param announced what `peer` announced; null if this node announces
+    /// @param announced the announcement of `peer`, or null if this node is about to announce
     private record Purpose(NodeId peer, SyncMessage.@Nullable Announced announced) {
 
         boolean replaces(Purpose other) {
@@ -59,10 +60,10 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
         }
     }
 
-    /// The exchanges of a process that has just started.
+    /// Creates the machine when the process starts.
     ///
-    /// @param cluster as it is known at the start; each input brings a newer one
-    /// @param dialogues numbers those of this start of the process
+    /// @param cluster the cluster state at the start. Each input brings a newer state
+    /// @param dialogues provides the correlation ids for this start of the process
     public ExchangeMachine(ClusterState cluster, ExchangeSettings settings, DialogueTable dialogues) {
         this.self = cluster.self();
         this.cluster = cluster;
@@ -101,7 +102,7 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
         }
     }
 
-    /// With whom an exchange is going on; null if with nobody.
+    /// Returns the peer of the running exchange, or null if no exchange is running.
     public @Nullable NodeId peer() {
         return exchange == null ? null : exchange.peer();
     }
@@ -109,7 +110,8 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
     private void tick(long changes, Now now, Outputs<ExchangeNotice> out) {
         if (!isStarted) {
             isStarted = true;
-            // Nodes that start together shall not announce, and ask, at the same moments for ever.
+            // Use a pseudo-random offset, so that nodes that start together do not always announce at the same
+            // moments.
             long phase = Math.floorMod(MerkleTree.itemOf(self.bits(), dialogues.asker()), settings.intervalMillis());
             pace.begin(phase, now);
         }
@@ -129,7 +131,8 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
         }
     }
 
-    /// A reply that never comes is made up for by the next announcement, which forgets the question.
+    /// Requests the digest of this node's replicas. A lost reply does no harm: the next announcement replaces the
+    /// pending request.
     private void askHoldings(Purpose purpose, Outputs<ExchangeNotice> out) {
         purposes.values().removeIf(purpose::replaces);
         long correlation = dialogues.open().next();
@@ -178,8 +181,9 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
         }
     }
 
-    /// Who has applied more probably lacks nothing, and the peer will ask. But each may lack something, so
-    /// this is not passed over for ever.
+    /// Returns whether to start an exchange with `peer`. If this node has applied more events, it probably lacks
+    /// nothing, and the peer will fetch from it. But both nodes may lack events, so the peer is skipped at most
+    /// [#SKIPS_MAX] times in a row.
     private boolean isWorthAsking(NodeId peer, boolean isAhead) {
         int before = skipped.getOrDefault(peer, 0);
         boolean skips = isAhead && before < SKIPS_MAX;

@@ -4,7 +4,7 @@ import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import java.util.List;
 
-/// What exchanges report to their own node.
+/// The results that exchanges report to their own node.
 public sealed interface ExchangeNotice extends Message {
 
     NodeId peer();
@@ -23,10 +23,10 @@ public sealed interface ExchangeNotice extends Message {
         }
     }
 
-    /// This node lost data. In these partitions it has now removed everything that `peer` and enough other nodes know
-    /// to be purged.
+    /// This node, which lost data, has compared these partitions with `peer`. It has removed all keys that `peer`
+    /// and enough other nodes know to be purged.
     ///
-    /// @param weeded those in which enough nodes have been asked by now
+    /// @param weeded the partitions for which enough nodes have been asked, so that their cleanup is complete
     record PurgedRemoved(NodeId peer, List<Integer> partitions, List<Integer> weeded) implements ExchangeNotice {
         public PurgedRemoved {
             partitions = List.copyOf(partitions);
@@ -34,21 +34,21 @@ public sealed interface ExchangeNotice extends Message {
         }
     }
 
-    /// Objects from `peer` were stored here.
+    /// Objects from `peer` were stored on this node.
     ///
-    /// @param objects number of objects
+    /// @param objects the number of objects
     /// @param bytes their total size
-    /// @param byClocks whether clocks showed that they were missing; otherwise Merkle trees did
+    /// @param byClocks true if clocks showed that the objects were missing, false if Merkle trees did
     record Fetched(NodeId peer, int objects, long bytes, boolean byClocks) implements ExchangeNotice {}
 
     /// `peer` has fetched asynchronous writes from this node.
     ///
-    /// @param lagNanos time since the first of them became durable here
+    /// @param lagNanos the time since the first of these writes became durable on this node
     record Pulled(NodeId peer, long lagNanos) implements ExchangeNotice {}
 
-    /// An exchange ended.
+    /// An exchange has ended normally.
     ///
-    /// @param differing partitions that differed when it began
+    /// @param differing the number of partitions that differed when it began
     record Ended(NodeId peer, int differing) implements ExchangeNotice {}
 
     /// An exchange failed. The next announcement starts another one.

@@ -8,12 +8,13 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import org.jspecify.annotations.Nullable;
 
-/// One phase of an exchange. It ends by itself, or it fails, which ends the exchange.
+/// One phase of an [Exchange]. A phase either completes or fails, and a failure ends the exchange.
 public sealed interface ExchangePhase permits Comparison, ClockCatchUp, KeyCatchUp, PurgedKeyCleanup {
 
-    /// What all phases of an exchange share.
+    /// The context that all phases of an exchange share.
     ///
-    /// @param sourcesNeeded number of peers with which a node that lost data must catch up; 0 if it lost none
+    /// @param sourcesNeeded the number of peers with which this node must catch up because it lost data, or 0 if it
+    ///     lost none
     record Kit(
             NodeId self,
             NodeId peer,
@@ -25,9 +26,9 @@ public sealed interface ExchangePhase permits Comparison, ClockCatchUp, KeyCatch
             PurgeEvidence denials,
             int sourcesNeeded) {
 
-        /// For a phase that runs alone, without comparison and cleanup.
+        /// Creates the context for a phase that runs alone, without comparison and cleanup.
         ///
-        /// @param requests with correlations of its own
+        /// @param requests a sender with its own correlation ids
         public static Kit ofOne(
                 NodeId self, NodeId peer, ExchangeSettings settings, RequestSender requests, Budget budget) {
             FetchedObjects stores = new FetchedObjects(self, requests);
@@ -35,20 +36,21 @@ public sealed interface ExchangePhase permits Comparison, ClockCatchUp, KeyCatch
             return new Kit(self, peer, settings, requests, stores, budget, agreements, new PurgeEvidence(), 0);
         }
 
-        /// A replica of this node has answered.
+        /// Handles a reply from a replica of this node.
         ///
-        /// @return whether that was the answer to a request of this exchange
+        /// @return whether the reply belongs to a request of this exchange
         public boolean stored(ReplicaReply reply) {
             return stores.on(reply);
         }
 
-        /// Why the exchange cannot continue: an answer did not come, or an object was not stored. Null if all is well.
+        /// Returns why the exchange cannot continue, for example because a request timed out or an object was
+        /// not stored. Returns null if it can continue.
         public @Nullable String failure(Now now) {
             String failure = requests.failure(now);
             return failure == null ? stores.failure(now) : failure;
         }
 
-        /// Whether this node has lost no data.
+        /// Returns whether this node has lost no data.
         boolean isWhole() {
             return sourcesNeeded == 0;
         }
@@ -57,12 +59,12 @@ public sealed interface ExchangePhase permits Comparison, ClockCatchUp, KeyCatch
     /// Starts the phase.
     void begin(Now now, Outputs<ExchangeNotice> out);
 
-    /// The pending request was answered.
+    /// Handles the reply to the pending request.
     void answered(SyncReply reply, Now now, Outputs<ExchangeNotice> out);
 
-    /// An object was stored, or time has passed.
+    /// Continues the phase after an object was stored or time has passed.
     void advance(Now now, Outputs<ExchangeNotice> out);
 
-    /// Whether the phase has ended.
+    /// Returns whether the phase has ended.
     boolean isDone();
 }

@@ -2,20 +2,20 @@ package io.murmur.leaderless.antientropy;
 
 import io.murmur.machine.Safeguards;
 
-/// Settings of exchanges.
+/// The settings of anti-entropy exchanges.
 ///
-/// @param intervalMillis time between two announcements, each to the next peer
-/// @param settleMillis how long a difference must last before anything is fetched, since most missing writes are on
-///     their way
-/// @param askAgainMillis timeout after which a request is repeated
-/// @param asksMax number of attempts before an exchange fails
-/// @param pageBytes size of objects requested at a time
-/// @param bytesPerSecond rate limit of all exchanges together
-/// @param compareAllMillis time without agreement after which the Merkle trees of a partition are compared, even if
-///     clocks explain the differences
-/// @param partitionsMax maximum number of trees compared in one exchange
-/// @param segmentsMax maximum number of segments whose keys are compared in one exchange
-/// @param safeguards all of them, except in tests
+/// @param intervalMillis the time between two announcements, each of which goes to the next peer
+/// @param settleMillis how long a difference must last before data is fetched. Most missing writes are only still in
+///     flight
+/// @param askAgainMillis the timeout after which a request is retried
+/// @param asksMax the number of attempts before an exchange fails
+/// @param pageBytes the total size of the objects that are requested at a time
+/// @param bytesPerSecond the rate limit of all exchanges together
+/// @param compareAllMillis the time without agreement after which the Merkle trees of a partition are compared, even
+///     if the clocks explain the differences
+/// @param partitionsMax the maximum number of trees that one exchange compares
+/// @param segmentsMax the maximum number of segments whose keys are compared at a time
+/// @param safeguards the enabled safety rules. Only tests disable any
 public record ExchangeSettings(
         long intervalMillis,
         long settleMillis,
@@ -28,7 +28,7 @@ public record ExchangeSettings(
         int segmentsMax,
         Safeguards safeguards) {
 
-    /// The same settings with another `settleMillis`.
+    /// Returns the same settings with another `settleMillis`.
     public ExchangeSettings settlingFor(long millis) {
         return new ExchangeSettings(
                 intervalMillis,

@@ -17,13 +17,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Stores fetched objects in the replicas of this node, and tracks which are stored.
+/// Sends fetched objects to the replicas of this node, and tracks which of them have been stored.
 final class FetchedObjects {
 
     /// Timeout of a request to a lane, which may wait for a slow disk.
     private static final long WAIT_MILLIS = 10_000;
 
-    /// An epoch that no replica has.
+    /// A purge epoch that no replica has.
     private static final long OUTDATED = -2;
 
     private final NodeId self;
@@ -38,17 +38,17 @@ final class FetchedObjects {
         this.requests = requests;
     }
 
-    /// The state of a replica of this node before data was requested for it.
+    /// The state of one of this node's replicas at the time before data was requested for it.
     ///
-    /// @param epoch in the partition map
+    /// @param epoch the partition's epoch in the partition map
     record Standing(long epoch, long purgeEpoch) {
 
         static Standing of(ReplicaClock replica) {
             return new Standing(replica.epoch(), replica.purgeEpoch());
         }
 
-        /// For objects that must be refused if this node has seen them purged. While this node lacks data the peer
-        /// may, too, and may still hold purged objects.
+        /// Returns a state that makes the replica reject objects that it has seen purged. While this node lacks
+        /// data, the peer may lack data too, and may still hold purged objects.
         Standing outdated() {
             return new Standing(epoch, OUTDATED);
         }
@@ -70,7 +70,8 @@ final class FetchedObjects {
         out.send(self, new ReplicaRequest.RemovePurged(routing, purged.key(), purged.dots()));
     }
 
-    /// Dots of one actor that the clock of a replica may adopt, since the live ones among them are stored.
+    /// A range of one writer's dots that a replica may add to its clock, because the live events among them are
+    /// stored.
     record Adoption(int partition, long epoch, ActorId actor, long from, long to) {}
 
     void adopt(Adoption dots, Now now, Outputs<?> out) {
@@ -78,7 +79,7 @@ final class FetchedObjects {
         out.send(self, new ReplicaRequest.FillVoid(routing, dots.actor(), dots.from(), dots.to()));
     }
 
-    /// Tells the replica that it has joined the others.
+    /// Notifies the replica that it has finished joining the other replicas.
     void joined(int partition, long epoch, Now now, Outputs<?> out) {
         out.send(self, new ReplicaRequest.Joined(routing(partition, epoch, now)));
     }
@@ -90,9 +91,9 @@ final class FetchedObjects {
         return new Routing(correlation, partition, epoch);
     }
 
-    /// A replica of this node has answered.
+    /// Handles a reply from a replica of this node.
     ///
-    /// @return whether that was the answer to one of these requests
+    /// @return whether the reply belongs to a request of this object
     boolean on(ReplicaReply reply) {
         Integer partition = waiting.remove(reply.correlation());
         if (partition == null) {
@@ -102,7 +103,8 @@ final class FetchedObjects {
             case ReplicaReply.Stored _ -> {}
             // A replica that lacks data stores the object but does not acknowledge it.
             case ReplicaReply.Refused(_, Refusal reason) when reason == Refusal.BOOTSTRAPPING -> {}
-            // The next exchange asks for the latter anew: something was purged since.
+            // `SEEN_BEFORE` means that a key was purged since the request. The next exchange requests the object
+            // again.
             case ReplicaReply.Refused(_, Refusal reason)
             when reason == Refusal.ROTTEN || reason == Refusal.SEEN_BEFORE -> left.add(partition);
             case ReplicaReply.Refused(_, Refusal reason) -> refusal = reason;
@@ -112,7 +114,8 @@ final class FetchedObjects {
         return true;
     }
 
-    /// Whether something was not stored: what is there of its key cannot be read, or it was purged meanwhile.
+    /// Returns whether an object of `partition` was not stored, because the local row of its key is corrupt or
+    /// because a purge happened in the meantime.
     boolean isLeftOut(int partition) {
         return left.contains(partition);
     }
@@ -121,11 +124,11 @@ final class FetchedObjects {
         return waiting.isEmpty();
     }
 
-    /// Why something could not be stored; null if nothing went wrong so far.
+    /// Returns why an object could not be stored, or null if nothing has failed so far.
     @Nullable
     String failure(Now now) {
         if (refusal != null) {
-            return "this node did not store what was fetched: " + refusal;
+            return "this node rejected fetched data: " + refusal;
         }
         return !waiting.isEmpty() && now.hasReached(untilNanos) ? "this node does not store what was fetched" : null;
     }

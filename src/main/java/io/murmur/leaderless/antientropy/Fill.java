@@ -10,17 +10,20 @@ import io.murmur.machine.Outputs;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Catches up with one peer in one partition, within one epoch.
+/// Catches up with one peer in one partition, within one epoch. [FillMachine] starts it.
 ///
-/// Phases: [ClockCatchUp] -> [PurgedKeyCleanup], if this node is about to count as a replica -> telling its replica
-/// so, if the peer is the last one that it needs -> done.
+/// Phases:
+/// 1. [ClockCatchUp] fetches the missing events.
+/// 2. [PurgedKeyCleanup] runs if this node is about to count as a replica.
+/// 3. After that cleanup, if the peer is the last one needed, the local replica is notified that it has joined.
 final class Fill {
 
-    /// What is to be done.
+    /// The work of one fill.
     ///
-    /// @param copied the events that were copied in this move; null for a replica, which goes by its clock
-    /// @param weeds whether this node may hold what the replicas have purged
-    /// @param isLast whether no other peer has to follow
+    /// @param copied the events that this move has copied so far, or null if the replica's own clock is used
+    ///     instead
+    /// @param weeds whether this node may hold keys that the replicas have purged
+    /// @param isLast whether this peer is the last one with which this node has to catch up
     record Task(int partition, long epoch, @Nullable PartitionClock copied, boolean weeds, boolean isLast) {}
 
     private final ExchangePhase.Kit kit;

@@ -26,41 +26,48 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Brings the data of partitions to a node that has to catch up in them, each from one peer at a time. Nothing of it
-/// has to survive: after a restart the partitions that are on their way are copied again. Not thread-safe.
+/// Fetches the data of the partitions in which this node has to catch up, because a replica moves to this node or
+/// because quorums change. Each partition is fetched from one peer at a time.
 ///
-/// - In the first stage of a move one replica is enough, and everything is copied from it.
-/// - In the joint stage, and when quorums change, it takes N - min(W, R) + 1 replicas. They meet every earlier write,
-///   and since they answer under this epoch only, no operation of an earlier epoch succeeds afterwards.
+/// - In the first stage of a move, everything is copied from a single replica.
+/// - In the joint stage, and when quorums change, N - min(W, R) + 1 replicas are needed. This set intersects the
+///   quorum of every earlier write. Its replicas reply only under the current epoch, so no operation of an earlier
+///   epoch can succeed afterwards.
+///
+/// The state is not persistent: after a restart, the partitions that are still moving are copied again. Not
+/// thread-safe.
 public final class FillMachine implements ClusterMachine<FillMachine.Input, ExchangeNotice> {
 
-    /// How long a peer is left alone after it did not answer, or knew another epoch.
+    /// The pause after a failed attempt, for example because the peer did not reply or was in another epoch.
     private static final long AGAIN_MILLIS = 100;
 
-    /// Moves get at least the share of one among two clients: else a busy cluster could not grow.
+    /// The maximum number of clients for which a move slows down. A move thus gets at least half of the time, so
+    /// that a busy cluster can still grow.
     private static final int CLIENTS_MAX = 1;
 
-    /// One partition is copied at a time. Catching up takes many round trips and few bytes, and a partition bears one
-    /// failure less until it is done, so several do that together.
+    /// The maximum number of partitions that catch up concurrently. The initial copy runs for only one partition at
+    /// a time. Catching up needs many round trips but few bytes, and a partition tolerates one failure less until
+    /// it has finished, so several partitions catch up at once.
     private static final int CATCHING_UP_MAX = 8;
 
-    /// What the machine is told.
+    /// The inputs of the machine.
     public sealed interface Input {
 
-        /// A node, this one included, answered a request.
+        /// A node, which may be this node, has replied to a request.
         record Answered(NodeId from, SyncReply reply) implements Input {}
 
         /// A replica of this node has stored or refused a fetched object.
         record Stored(ReplicaReply reply) implements Input {}
 
-        /// Time has passed.
+        /// A timer tick.
         ///
-        /// @param clients running client operations at this node or at its peer
-        /// @param catchesUpAll whether quorums change, so that this node has to catch up in all its partitions
+        /// @param clients the number of client operations in flight on this node or on its peer
+        /// @param catchesUpAll whether quorums are changing, so that this node has to catch up in all its
+        ///     partitions
         record Ticked(int clients, boolean catchesUpAll) implements Input {}
     }
 
-    /// How far a partition is.
+    /// The progress of one partition.
     private static final class Progress {
         private final long since;
         private final PartitionClock copied = new PartitionClock();
@@ -73,7 +80,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
             this.since = since;
         }
 
-        /// What was copied stays.
+        /// Forgets which peers this node has caught up with. The copied events are kept.
         private void beginAnew() {
             sources.clear();
             denials = new PurgeEvidence();
@@ -100,17 +107,18 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         this.budget = new Budget(settings.bytesPerSecond());
     }
 
-    /// The partitions in which this node has caught up, each with the epoch in which it did. A live view.
+    /// Returns a live view of the partitions in which this node has caught up, each with the epoch in which it did
+    /// so.
     public Map<Integer, Long> caughtUp() {
         return Collections.unmodifiableMap(caughtUp);
     }
 
-    /// One from whom it fetches; null if from nobody.
+    /// Returns one of the peers from which data is being fetched, or null if there is none.
     public @Nullable NodeId peer() {
         return running.isEmpty() ? null : running.firstEntry().getValue().peer();
     }
 
-    /// Whether there is something to catch up with.
+    /// Returns whether any partition still has to catch up.
     public boolean isBusy() {
         return open.size() > caughtUp.size();
     }
@@ -198,7 +206,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         }
     }
 
-    /// Partitions in the joint stage go first, since their quorums are larger.
+    /// Starts the next fills. Partitions in the joint stage go first, because their quorums are larger.
     private void beginNext(ClusterState cluster, Now now, Outputs<ExchangeNotice> out) {
         List<Integer> inTurn = new ArrayList<>(open.tailMap(nextPartition).keySet());
         inTurn.addAll(open.headMap(nextPartition).keySet());
@@ -216,7 +224,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
     private void begin(int partition, Progress progress, ClusterState cluster, Now now, Outputs<ExchangeNotice> out) {
         PartitionMap.ReplicaSet replicas = cluster.replicasOf(partition);
         boolean isJoining = cluster.isJoining(partition);
-        // The last one is the leaving node, or else the one that has least to do for clients.
+        // Prefer the last replica. It is the leaving node, or otherwise the node with the least client load.
         List<NodeId> sources = new ArrayList<>(replicas.nodes().reversed());
         sources.removeIf(node -> node.equals(cluster.self()) || cluster.isLost(node));
         int needed = Math.min(sources.size(), sourcesNeeded(replicas, isJoining));
@@ -225,7 +233,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
             return;
         }
         if (progress.sources.size() >= needed || progress.sources.stream().anyMatch(cluster::isLost)) {
-            // A replica was declared lost meanwhile, so those that are left count anew.
+            // A replica was declared lost in the meantime, so start again with the remaining replicas.
             progress.beginAnew();
         }
         sources.removeIf(node -> progress.sources.contains(node) || !cluster.isReachable(node));
@@ -255,7 +263,8 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         fill.begin(now, out);
     }
 
-    /// A replica is one of them itself.
+    /// Returns the number of peers with which this node must catch up. If this node is already a replica, it counts
+    /// as one of the required replicas itself.
     private int sourcesNeeded(PartitionMap.ReplicaSet replicas, boolean isJoining) {
         int size = replicas.nodes().size();
         boolean needsMany =

@@ -17,11 +17,17 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeSet;
 
-/// Fetches objects that differ although clocks do not explain it. Merkle trees show which.
+/// The phase of an exchange that uses Merkle trees to find and fetch objects whose difference the clocks do not
+/// explain.
 ///
-/// Steps: compare segments -> compare the keys of some differing segments -> wait -> list the own keys again, since
-/// some objects were on their way -> fetch the remaining objects page by page, and store them -> continue with the
-/// next segments. If the difference is too large to be found at once, half as many segments are compared.
+/// Steps:
+/// 1. Compare the segments of the trees.
+/// 2. Compare the keys of some differing segments.
+/// 3. Wait, and compare these keys again, because some objects may only have been in flight.
+/// 4. Fetch and store the objects that still differ, page by page.
+/// 5. Continue with the next segments.
+///
+/// If a difference is too large to be found at once, the number of compared segments is halved.
 final class KeyCatchUp implements ExchangePhase {
 
     /// Number of objects requested at a time.
@@ -51,7 +57,7 @@ final class KeyCatchUp implements ExchangePhase {
     private long[] differedBefore = new long[0];
     private boolean isAlike = true;
 
-    /// @param standings state of the own replicas in the partitions to compare
+    /// @param standings the state of this node's replicas in the partitions to compare
     KeyCatchUp(Kit kit, SortedMap<Integer, FetchedObjects.Standing> standings) {
         this.kit = kit;
         this.standings = standings;
@@ -181,8 +187,8 @@ final class KeyCatchUp implements ExchangePhase {
         if (!objects.isEmpty()) {
             out.publish(new ExchangeNotice.Fetched(kit.peer(), objects.size(), bytes, false));
         }
-        // Objects that the peer no longer has were changed meanwhile. Their new versions have other digests. Neither
-        // is requested again.
+        // If the peer did not send a requested object, the object has changed in the meantime, and its new version
+        // has another digest. This phase requests neither version again.
         if (complete) {
             forgetPage(before);
         } else if (wanted.size() == before) {
@@ -218,12 +224,12 @@ final class KeyCatchUp implements ExchangePhase {
         }
     }
 
-    /// The partitions that were compared.
+    /// Returns the partitions that were compared.
     Collection<Integer> partitions() {
         return partitions;
     }
 
-    /// Whether there was no difference except writes on their way.
+    /// Returns whether the only differences were writes in flight.
     boolean isAlike() {
         return isAlike;
     }

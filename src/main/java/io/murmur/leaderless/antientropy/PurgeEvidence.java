@@ -6,19 +6,19 @@ import io.murmur.machine.NodeId;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Records which peers know an event to be purged: their clocks cover it, but their objects neither hold nor supersede
-/// it. Mutable, owned by one [ExchangeMachine].
+/// Records which peers know that an event was purged. A peer knows this if its clock covers the event, but its object
+/// neither holds nor supersedes the event. Mutable, owned by one [ExchangeMachine].
 final class PurgeEvidence {
 
     private final TreeMap<Key, TreeMap<Dot, TreeSet<NodeId>>> peers = new TreeMap<>();
     private final TreeMap<Integer, TreeSet<NodeId>> asked = new TreeMap<>();
 
-    /// A peer has been asked about all keys of a partition.
+    /// Records that `peer` has been asked about all keys of `partition`.
     void noteAsked(NodeId peer, int partition) {
         asked.computeIfAbsent(partition, _ -> new TreeSet<>()).add(peer);
     }
 
-    /// Number of peers that have been asked about all keys of a partition.
+    /// Returns the number of peers that have been asked about all keys of `partition`.
     int asked(int partition) {
         return asked.getOrDefault(partition, new TreeSet<>()).size();
     }
@@ -29,7 +29,7 @@ final class PurgeEvidence {
                 .add(peer);
     }
 
-    /// Number of peers that know `dot` to be purged.
+    /// Returns the number of peers that know that `dot` was purged.
     int count(Key key, Dot dot) {
         return peers.getOrDefault(key, new TreeMap<>())
                 .getOrDefault(dot, new TreeSet<>())

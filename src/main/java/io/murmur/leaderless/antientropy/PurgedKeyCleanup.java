@@ -23,21 +23,28 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Drops from a data directory that lost data what was deleted and purged since: its keys may be there as they were
-/// before the deletes, and nothing is left at the others that would supersede them.
+/// The phase of an exchange that removes stale keys from a node that lost data. Such a node may hold old values of
+/// keys that were later deleted and purged. The other replicas have no tombstone left that would supersede these
+/// values.
 ///
-/// Comparing the segments of some partitions -> Listing the own keys of some that differ, and the peer's ->
-/// for each key that is not the same: Showing the own object, and the peer's with its clock -> Dropping what
-/// so many peers have seen go as this node has to catch up with, and taking in what supersedes the rest -> the
-/// next segments -> the next partitions -> Done.
+/// Steps:
+/// 1. Compare the Merkle tree segments of some partitions.
+/// 2. List this node's keys and the peer's keys in some of the differing segments.
+/// 3. For each local key that differs, read the local object, and then the peer's object with the peer's clock.
+/// 4. Merge the peer's object if it supersedes a local sibling. Remove the siblings that enough peers know to be
+///    purged.
+/// 5. Continue with the next segments, and then with the next partitions.
 ///
-/// An event that a peer's clock covers and its object neither holds nor supersedes was purged there, or
-/// lost. If so many peers as hold, between them, everything that was acknowledged all say so, it was purged. Where
-/// one has not purged yet, its object is taken in: clocks do not ask for it once another peer, which has purged it,
-/// has said that nothing is left of it.
+/// If a peer's clock covers an event, and the peer's object neither holds nor supersedes it, then the event was
+/// either purged or lost on that peer. It was certainly purged if this is true on enough peers that together they
+/// hold every acknowledged write.
+///
+/// The merge in step 4 is needed for a peer that has not purged the key yet. [ClockCatchUp] does not request that
+/// peer's object once another peer, which has purged the key, has reported that none of its events is live.
 final class PurgedKeyCleanup implements ExchangePhase {
 
-    /// Their segments can always be listed.
+    /// The number of partitions compared at once. It is small enough that their segments always fit into a plain
+    /// list.
     private static final int PARTITIONS_AT_ONCE = 16;
 
     private static final int SEGMENTS_AT_ONCE = 32;
@@ -92,7 +99,7 @@ final class PurgedKeyCleanup implements ExchangePhase {
             case COMPARING -> {
                 comparison.answered(reply, now, out);
                 if (comparison.isTooMuch()) {
-                    kit.requests().fail("more segments differ than can be told");
+                    kit.requests().fail("too many segments differ to be listed");
                 } else if (comparison.isDone()) {
                     segmentsLeft.addAll(Items.segmentsOf(comparison.difference()));
                     listNext(now, out);
@@ -158,7 +165,8 @@ final class PurgedKeyCleanup implements ExchangePhase {
         if (!(reply instanceof SyncReply.KeyShown(_, var object, var clock))) {
             kit.requests().reject(reply);
         } else if (object == null || (phase == Phase.SHOWING_PEERS && !isOfReplica(clock))) {
-            // Whoever cannot read it, or may have handed it over, cannot tell: of this partition nothing is known.
+            // A node that cannot read the object, or that may have handed it off, gives no evidence. The partition
+            // therefore does not count as compared.
             partitions.remove(keysLeft.remove().partition());
             showNext(now, out);
         } else if (phase == Phase.SHOWING_OWN) {
@@ -205,7 +213,8 @@ final class PurgedKeyCleanup implements ExchangePhase {
         advance(now, out);
     }
 
-    /// A partition may have fewer replicas than others while their number changes, and lost ones say nothing.
+    /// Returns the number of peers that must know that an event was purged. A partition may have fewer replicas
+    /// than others while the replication factor changes, and lost nodes do not count.
     private long denialsNeeded(int partition) {
         long others = cluster.replicasOf(partition).nodes().stream()
                 .filter(node -> !node.equals(kit.self()) && !cluster.isLost(node))
@@ -220,14 +229,15 @@ final class PurgedKeyCleanup implements ExchangePhase {
         }
     }
 
-    /// What was compared with the peer to the end.
+    /// Returns the partitions that were completely compared with the peer.
     List<Integer> partitions() {
         return partitions.stream()
                 .filter(partition -> !kit.stores().isLeftOut(partition))
                 .toList();
     }
 
-    /// Whether so many peers have been asked that all is dropped which they have purged.
+    /// Returns whether enough peers have been asked, so that every key that they have purged is removed from this
+    /// node.
     boolean hasAskedEnough(int partition) {
         return kit.denials().asked(partition) >= denialsNeeded(partition);
     }

@@ -19,26 +19,29 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// How far a data directory that lost data has come in getting it back.
+/// Tracks the progress of a node that lost data and is fetching it again from the other replicas.
 ///
-/// A write that was acknowledged before the loss is on W replicas, this node perhaps among them; so it is on W
-/// - 1 of the N - 1 others, and among any N - W + 1 of them one has it. When this node has held the same as
-/// so many others, partition by partition, it holds all that was acknowledged. And when so many have said of
-/// what it holds and they do not that they have seen it go, it was deleted and purged, and is dropped.
+/// A write that was acknowledged before the loss is on W replicas, which may include this node. It is therefore on at
+/// least W - 1 of the N - 1 other replicas, and any N - W + 1 of those include one that has it. Once this node has
+/// caught up with that number of replicas in every partition, it holds all acknowledged writes. If the same number of
+/// replicas know that a key of this node was purged, the key is removed.
 ///
-/// Where more data directories were lost than that, an operator has named those that are left. Then what they hold
-/// together is all there is: this node has to hold it all before it speaks. Others that are being filled, too, may hold
-/// what no clock tells of, so with them it has to agree. What one of them has seen go was deleted. Mutable; not
-/// thread-safe.
+/// If too many data directories were lost for that, an operator names the remaining nodes. Their combined data is
+/// then all that exists, and this node must hold all of it before it serves requests. A remaining node that is also
+/// being refilled may hold data that no clock covers, so catching up by clocks is not enough: the two nodes must
+/// agree. A key counts as deleted if any remaining node has seen it deleted.
+///
+/// Mutable, and not thread-safe.
 public final class Rebuild {
 
-    /// With which other nodes each partition has caught up.
+    /// For each partition, the peers with which this node has caught up.
     private final Map<Integer, Set<NodeId>> caughtUp = new TreeMap<>();
-    /// The partitions in which what the others have purged is gone.
+    /// The partitions from which all keys that the other replicas have purged are removed.
     private final Set<Integer> weeded = new TreeSet<>();
 
     private final IntSupplier writeQuorumMin;
-    /// The nodes whose data directories were there, when all others were declared lost; null if none was.
+    /// The nodes that still had their data directories when all others were declared lost, or null if there was no
+    /// such declaration.
     private final @Nullable Set<NodeId> left;
     private final Predicate<NodeId> isWhole;
     private final Safeguards safeguards;
@@ -51,29 +54,29 @@ public final class Rebuild {
         this.safeguards = safeguards;
     }
 
-    /// Nothing has been got back yet.
+    /// Starts tracking an ordinary rebuild.
     ///
-    /// @param writeQuorumMin the least W that a write may have been acknowledged at
+    /// @param writeQuorumMin returns the lowest W with which a write may have been acknowledged
     public static Rebuild of(IntSupplier writeQuorumMin, Safeguards safeguards) {
         return new Rebuild(writeQuorumMin, null, _ -> true, safeguards);
     }
 
-    /// Nothing has been got back yet, and all data directories but some were declared lost.
+    /// Starts tracking a rebuild after an operator has declared all data directories lost except some.
     ///
-    /// @param left the nodes whose data directories were there
-    /// @param isWhole whether a node lacks nothing any more
+    /// @param left the nodes that still had their data directories
+    /// @param isWhole tests whether a node's data is complete
     public static Rebuild among(Set<NodeId> left, Predicate<NodeId> isWhole, Safeguards safeguards) {
         return new Rebuild(() -> 1, left, isWhole, safeguards);
     }
 
-    /// How many others hold, between them, all that was acknowledged.
+    /// Returns how many other replicas are needed so that together they hold every acknowledged write.
     public static int sourcesNeeded(PartitionMap partitionMap, int writeQuorumMin) {
         return Math.min(
                 partitionMap.replicationFactor() - 1,
                 Quorums.meeting(partitionMap.replicationFactor(), writeQuorumMin));
     }
 
-    /// Takes in what an exchange came to.
+    /// Records the result of an exchange.
     public void note(ExchangeNotice notice) {
         switch (notice) {
             case ExchangeNotice.Agreed(var peer, var partitions) -> note(peer, partitions, partitions);
@@ -101,14 +104,15 @@ public final class Rebuild {
                 caughtUp.computeIfAbsent(partition, _ -> new TreeSet<>()).add(peer));
     }
 
-    /// How many others have to say of what this node holds that they have seen it go, before it is dropped.
+    /// Returns how many other replicas must know that a key was purged before this node removes it.
     public int sourcesNeeded(ClusterState cluster) {
         return left == null && safeguards.has(Safeguard.BOOTSTRAP_FROM_ENOUGH)
                 ? sourcesNeeded(cluster.partitionMap(), writeQuorumMin.getAsInt())
                 : 1;
     }
 
-    /// A partition that nobody else has waits for nobody.
+    /// Returns whether this node may still lack data of `partition`. A partition without other replicas counts as
+    /// complete.
     private boolean isLacking(int partition, ClusterState cluster) {
         List<NodeId> sources = sourcesOf(partition, cluster);
         int needed = neededOf(sources, cluster);
@@ -130,7 +134,7 @@ public final class Rebuild {
         return needsAll ? sources.size() : Math.min(sources.size(), sourcesNeeded(cluster));
     }
 
-    /// Whether enough complete replicas are reachable to end the rebuild.
+    /// Returns whether enough complete replicas are reachable to finish the rebuild.
     public boolean isPossible(ClusterState cluster) {
         return cluster.partitions().stream()
                 .filter(partition -> isLacking(partition, cluster))
@@ -138,8 +142,8 @@ public final class Rebuild {
                 .allMatch(sources -> cluster.reachableOf(sources) >= neededOf(sources, cluster));
     }
 
-    /// Partitions count, too, in which this node is about to become a replica: it may have said that it has their
-    /// data before it lost them.
+    /// Returns whether the rebuild is complete. This includes the partitions in which this node is about to become
+    /// a replica, because the node may have reported their data as copied before it lost the data.
     public boolean isDone(ClusterState cluster) {
         return IntStream.range(0, cluster.partitionMap().partitions().count())
                 .filter(partition -> cluster.isReplica(partition)

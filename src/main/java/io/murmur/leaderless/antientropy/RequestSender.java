@@ -11,8 +11,8 @@ import io.murmur.machine.dialogue.Poll;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Sends requests to nodes, one at a time: each is repeated until it is answered or given up. The timeout doubles with
-/// each attempt, up to eight times its length, since a large answer over a slow line takes its time.
+/// Sends one request at a time, and retries it until a reply arrives or all attempts are used. The timeout doubles
+/// with each attempt, up to eight times its initial length, because a large reply can take long on a slow network.
 public final class RequestSender {
 
     private static final int LONGER_MAX = 8;
@@ -23,17 +23,17 @@ public final class RequestSender {
     private @Nullable SyncRequest open;
     private @Nullable String failure;
 
-    /// No request yet.
+    /// Creates a sender without a pending request.
     ///
-    /// @param askAgainMillis timeout of the first attempt
-    /// @param asksMax number of attempts
+    /// @param askAgainMillis the timeout of the first attempt
+    /// @param asksMax the number of attempts
     public RequestSender(long askAgainMillis, int asksMax, Correlations correlations) {
         this.patience = new Patience(askAgainMillis, LONGER_MAX * askAgainMillis, asksMax);
         this.correlations = correlations;
         this.poll = new Poll(List.of(), 1, patience);
     }
 
-    /// A correlation that was not used yet.
+    /// Returns a new correlation id.
     public long correlation() {
         return correlations.next();
     }
@@ -44,7 +44,7 @@ public final class RequestSender {
         poll.askWithinPatience(request, now, out);
     }
 
-    /// Whether `reply` answers the open request, which is then open no more.
+    /// Returns whether `reply` belongs to the pending request. If so, the request is no longer pending.
     public boolean isAnsweredBy(NodeId from, SyncReply reply) {
         boolean fits = open != null && poll.includes(from) && open.correlation() == reply.correlation();
         if (fits) {
@@ -59,14 +59,14 @@ public final class RequestSender {
         }
     }
 
-    /// The exchange cannot go on.
+    /// Marks the exchange as failed.
     ///
-    /// @param why for the log
+    /// @param why the reason, for the log
     void fail(String why) {
         failure = why;
     }
 
-    /// The answer is not what was asked for, so the exchange cannot go on.
+    /// Marks the exchange as failed because of an unexpected reply.
     void reject(SyncReply reply) {
         fail(
                 reply instanceof SyncReply.Declined(_, var reason)
@@ -74,14 +74,14 @@ public final class RequestSender {
                         : "an answer does not fit");
     }
 
-    /// Whether the open request may still be answered.
+    /// Returns whether a reply to the pending request may still arrive in time.
     public boolean isWaiting(Now now) {
         poll.tick(now);
         return open != null && !poll.isOver();
     }
 
-    /// Why the exchange cannot go on: the open question was asked as often as it may be, or something else. Null if it
-    /// can.
+    /// Returns why the exchange cannot continue, or null if it can. Either the pending request has used all its
+    /// attempts, or [#fail] was called.
     public @Nullable String failure(Now now) {
         return failure == null && open != null && !isWaiting(now) ? "no answer came" : failure;
     }

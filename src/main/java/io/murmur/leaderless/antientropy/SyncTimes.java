@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/// Records when this node and each peer last held the same data in each partition. From that follows which partitions
-/// to compare first if there are too many. Mutable, owned by one [ExchangeMachine].
+/// Records when this node and each peer last held the same data in each partition. It also selects the partitions to
+/// compare if there are too many for one exchange. Mutable, owned by one [ExchangeMachine].
 final class SyncTimes {
 
     private final long overdueMillis;
@@ -25,7 +25,8 @@ final class SyncTimes {
         partitions.forEach(partition -> since.put(partition, now.nanos()));
     }
 
-    /// Leaves at most `max` partitions in `suspects`. Over time each one gets its turn.
+    /// Removes partitions from `suspects` until at most `max` remain. The selection rotates, so that every
+    /// partition is eventually compared.
     void limit(NodeId peer, NavigableMap<Integer, ?> suspects, int max) {
         if (suspects.size() > max) {
             List<Integer> ordered = new ArrayList<>(
@@ -36,7 +37,8 @@ final class SyncTimes {
         }
     }
 
-    /// Whether they have not held the same data for too long. The time starts with the first call.
+    /// Returns whether this node and `peer` have not agreed on `partition` for too long. If they never agreed, the
+    /// time counts from the first call.
     boolean isOverdue(NodeId peer, int partition, Now now) {
         long since =
                 sinceNanos.computeIfAbsent(peer, _ -> new TreeMap<>()).computeIfAbsent(partition, _ -> now.nanos());

@@ -11,14 +11,15 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Values that several nodes report for the same items, side by side. Mutable, used by one phase of an audit.
+/// The values that several nodes report for the same items, stored so that they can be compared. Mutable, used by one
+/// phase of an audit.
 ///
-/// @param <P> type of the items
+/// @param <P> the type of the items
 final class AnswersByNode<P extends Comparable<P>> {
 
     private final SortedMap<NodeId, SortedMap<P, Long>> said = new TreeMap<>();
 
-    /// Records that the node has answered. Items that it does not report do not exist there.
+    /// Records that `node` has replied. An item that it does not report does not exist on that node.
     void speaks(NodeId node) {
         said.putIfAbsent(node, new TreeMap<>());
     }
@@ -27,7 +28,8 @@ final class AnswersByNode<P extends Comparable<P>> {
         said.computeIfAbsent(node, _ -> new TreeMap<>()).put(place, what);
     }
 
-    /// The values of an item at the replicas that answered; null where it does not exist.
+    /// Returns the value of an item on each replica that replied. The value is null if the item does not exist on
+    /// that replica.
     SortedMap<NodeId, @Nullable Long> of(P place, Predicate<NodeId> isReplica) {
         SortedMap<NodeId, @Nullable Long> here = new TreeMap<>();
         for (Map.Entry<NodeId, SortedMap<P, Long>> node : said.entrySet()) {
@@ -38,7 +40,7 @@ final class AnswersByNode<P extends Comparable<P>> {
         return here;
     }
 
-    /// Items in which replicas differ in the same way as `before`.
+    /// Returns the items on which the replicas differ in the same way as in `before`.
     SortedSet<P> lasting(AnswersByNode<P> before, Function<P, Predicate<NodeId>> replicas) {
         SortedSet<P> places = new TreeSet<>();
         said.values().forEach(here -> places.addAll(here.keySet()));

@@ -9,8 +9,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// One verification of some partitions: asks every replica, and comes to a verdict. See the picture in the
-/// package comment. Lives for one verification.
+/// One run of `murmur verify` over some partitions. It queries every replica, and reaches a verdict for each
+/// partition. The package comment describes the phases.
 public final class Audit implements PeerInquiry<AuditReport> {
 
     private final AuditPlan plan;
@@ -18,8 +18,7 @@ public final class Audit implements PeerInquiry<AuditReport> {
     private AuditPhase step;
     private boolean isDone;
 
-    /// An audit that has asked nobody yet.
-    ///
+    /// Creates an audit. It sends no request until [#begin] is called.
     public Audit(AuditPlan plan, AuditSettings settings, Correlations correlations) {
         this.plan = plan;
         SortedSet<NodeId> nodes = new TreeSet<>();

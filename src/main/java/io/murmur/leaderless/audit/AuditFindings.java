@@ -45,7 +45,8 @@ final class AuditFindings {
             return partition;
         }
 
-        /// A replica reported its clock. If it reported another one before, the partition is being written to.
+        /// Records the clock that a replica reported. If the replica reported a different clock before, clients
+        /// are writing to the partition.
         void state(Statement said) {
             Statement before = statements.put(said.replica(), said);
             isMoving |= before != null && before.clock() != said.clock();
@@ -72,12 +73,12 @@ final class AuditFindings {
             }
         }
 
-        /// A replica has not read all its rows.
+        /// Records that a replica has not read all its rows.
         void leaveUnread() {
             isUnread = true;
         }
 
-        /// Segments whose rows do not match the replica's Merkle tree.
+        /// Returns the segments in which a replica has reported damage.
         List<Integer> flawedSegments() {
             return flaws.stream()
                     .map(found -> found.flaw().segment())
@@ -85,9 +86,9 @@ final class AuditFindings {
                     .toList();
         }
 
-        /// Ends the search for differing keys.
+        /// Records the result of the search for differing keys.
         ///
-        /// @param isLasting whether Merkle trees differed, and continued to differ in the same way
+        /// @param isLasting whether the Merkle trees differed, and still differed in the same way after a pause
         void name(List<DifferingKey> differing, boolean isLasting) {
             isNamed = true;
             keys = differing;
@@ -103,7 +104,7 @@ final class AuditFindings {
             if (!flaws.isEmpty()) {
                 return Verdict.DAMAGED;
             }
-            // A difference that was not examined may consist of writes on their way.
+            // A difference that was not examined may consist only of writes in flight.
             boolean isOpen = verdict == Verdict.DIFFERENT || (verdict == Verdict.AGREED && isUnread);
             return isOpen ? Verdict.INCOMPLETE : verdict;
         }

@@ -5,13 +5,13 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 
-/// One phase of an audit. It ends by itself.
+/// One phase of an [Audit]. A phase always ends, whether or not the nodes reply.
 sealed interface AuditPhase permits ClockComparison, RowReadCheck, DifferingKeySearch {
 
-    /// What all phases of an audit share.
+    /// The context that all phases of an audit share.
     record Kit(AuditSettings settings, AuditRequests requests, AuditFindings findings) {
 
-        /// Whether `node` still answers requests.
+        /// Returns whether `node` still replies to requests.
         boolean speaks(NodeId node) {
             return !requests.isSilent(node) && !findings.hasDeclined(node);
         }
@@ -19,10 +19,10 @@ sealed interface AuditPhase permits ClockComparison, RowReadCheck, DifferingKeyS
 
     void begin(Now now, Outputs<?> out);
 
-    /// `from` has answered its request.
+    /// Handles the reply of `from` to its pending request.
     void answered(NodeId from, SyncReply reply, Now now, Outputs<?> out);
 
-    /// Time has passed, or a node has stopped answering.
+    /// Continues the phase after time has passed or a node has stopped replying.
     void tick(Now now, Outputs<?> out);
 
     boolean isDone();

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// What to verify.
+/// The partitions that an audit verifies, and how it verifies them.
 ///
 /// @param partitionMap the replicas of each partition
 /// @param partitions the partitions to verify, sorted
 /// @param reads whether each replica also reads all its rows
-/// @param away nodes that are known not to answer, and count as silent without being asked
+/// @param away the nodes that are known to be unreachable. They count as silent without being asked
 public record AuditPlan(PartitionMap partitionMap, List<Integer> partitions, boolean reads, Set<NodeId> away) {
 
     public AuditPlan {

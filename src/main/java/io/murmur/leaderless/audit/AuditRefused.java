@@ -1,6 +1,6 @@
 package io.murmur.leaderless.audit;
 
-/// An audit could not be carried out. The message tells users why.
+/// Signals that an audit could not be run. The message tells the user why.
 public final class AuditRefused extends Exception {
 
     private static final long serialVersionUID = 1;

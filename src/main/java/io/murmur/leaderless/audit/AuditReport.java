@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 
 /// The result of an audit.
 ///
-/// @param partitions sorted
-/// @param silent nodes that did not answer
-/// @param declined nodes that refused to answer, and why
+/// @param partitions the result for each partition, sorted
+/// @param silent the nodes that did not reply
+/// @param declined the nodes that rejected a request, with the reason
 /// @param finished false if there was not enough time to verify everything
 public record AuditReport(
         List<Partition> partitions, List<NodeId> silent, SortedMap<NodeId, Refusal> declined, boolean finished) {
 
-    /// Of an audit that had nothing to compare.
+    /// The report of an audit that had nothing to compare.
     public static final AuditReport EMPTY = new AuditReport(List.of(), List.of(), new TreeMap<>(), true);
 
     public AuditReport {
@@ -41,20 +41,20 @@ public record AuditReport(
         UNSETTLED,
         /// A replica has damaged rows.
         DAMAGED,
-        /// Replicas hold different data, and writes on their way do not explain it.
+        /// Replicas hold different data, and writes in flight do not explain the difference.
         DIFFERENT
     }
 
-    /// The last answer of a replica.
+    /// The last state that a replica reported.
     ///
-    /// @param clock digest of its clock: equal for equal clocks
-    /// @param events number of events it has applied
-    /// @param root of its Merkle tree
+    /// @param clock the digest of the replica's clock. Equal clocks have equal digests
+    /// @param events the number of events that the replica has applied
+    /// @param root the root of the replica's Merkle tree
     public record Statement(NodeId replica, long epoch, long clock, long events, long root) {}
 
     /// A key whose object differs between replicas.
     ///
-    /// @param digests of the object for each replica; null where it does not exist
+    /// @param digests the digest of the object on each replica, or null for a replica that does not have it
     public record DifferingKey(Key key, SortedMap<NodeId, @Nullable Long> digests) {
         public DifferingKey {
             digests = Collections.unmodifiableSortedMap(new TreeMap<>(digests));
@@ -64,11 +64,11 @@ public record AuditReport(
     /// Damage at one replica.
     public record Found(NodeId replica, Flaw flaw) {}
 
-    /// Amounts.
+    /// The totals of the row check.
     ///
-    /// @param rows read by all replicas together
-    /// @param bytes total size of their objects
-    /// @param moreFlaws found in addition to those listed
+    /// @param rows the number of rows that all replicas have read together
+    /// @param bytes the total size of their objects
+    /// @param moreFlaws the number of flaws that were found but are not listed
     public record Counts(long rows, long bytes, long moreFlaws) {}
 
     /// The result for one partition.
@@ -86,7 +86,7 @@ public record AuditReport(
         }
     }
 
-    /// The worst result of all partitions; [Verdict#AGREED] if there are none.
+    /// Returns the worst verdict of all partitions, or [Verdict#AGREED] if there are none.
     public Verdict verdict() {
         return partitions.stream()
                 .map(Partition::verdict)

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
 
-/// The questions of one audit, at most one at a time to each node. Who does not answer one is not asked any
-/// more.
+/// Sends the requests of one audit, at most one at a time to each node. A node that does not reply after all attempts
+/// counts as *silent*, and gets no further requests.
 final class AuditRequests {
 
     private final TreeMap<NodeId, RequestSender> requests = new TreeMap<>();
@@ -32,7 +32,7 @@ final class AuditRequests {
         }
     }
 
-    /// Asks a node that is not silent.
+    /// Sends a request to `node`, which must not be silent.
     void ask(NodeId node, LongFunction<SyncRequest> request, Now now, Outputs<?> out) {
         RequestSender open = requests.get(node);
         if (open != null) {
@@ -40,13 +40,13 @@ final class AuditRequests {
         }
     }
 
-    /// Whether `reply` answers what `from` was asked.
+    /// Returns whether `reply` belongs to the pending request to `from`.
     boolean isAnsweredBy(NodeId from, SyncReply reply) {
         RequestSender open = requests.get(from);
         return open != null && !silent.contains(from) && open.isAnsweredBy(from, reply);
     }
 
-    /// Asks again where no answer came; whoever was asked often enough is silent.
+    /// Retries the requests that have timed out, and marks a node as silent once all attempts have failed.
     void tick(Now now, Outputs<?> out) {
         requests.forEach((node, open) -> {
             if (!silent.contains(node)) {

@@ -1,16 +1,16 @@
 package io.murmur.leaderless.audit;
 
-/// Settings of an audit.
+/// The settings of an audit.
 ///
-/// @param askAgainMillis timeout after which a request is repeated
-/// @param asksMax number of attempts after which a node counts as silent
-/// @param patienceMillis how long to wait for equal clocks after all nodes have answered, since writes may be on their
-///     way
-/// @param pauseMillis time between two requests for clocks
-/// @param settleMillis how long a difference must last to count
-/// @param pageBytes size of objects that a replica reads at a time
-/// @param segmentsMax maximum number of segments of a partition whose keys are compared
-/// @param keysMax maximum number of differing keys named for a partition
+/// @param askAgainMillis the timeout after which a request is retried
+/// @param asksMax the number of attempts after which a node counts as silent
+/// @param patienceMillis how long to wait for equal clocks after all nodes have replied. Writes may still be in
+///     flight
+/// @param pauseMillis the time between two requests for clocks
+/// @param settleMillis how long a difference must last before it is reported
+/// @param pageBytes the total size of the objects that a replica reads at a time
+/// @param segmentsMax the maximum number of segments of a partition whose keys are compared
+/// @param keysMax the maximum number of differing keys that are listed for a partition
 public record AuditSettings(
         long askAgainMillis,
         int asksMax,

@@ -16,10 +16,11 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Compares clocks and Merkle roots until those of each partition were equal once.
+/// The first phase of an audit. It compares the clocks and Merkle roots of the replicas until each partition has been
+/// found equal once.
 ///
-/// Steps: ask all replicas of the remaining partitions -> wait until all have answered or are silent -> pause and
-/// repeat, unless no partition is left or the time is over.
+/// Each round asks all replicas of the remaining partitions, and waits until each of them has replied or counts as
+/// silent. After a pause the next round starts, unless no partition is left or the timeout has expired.
 final class ClockComparison implements AuditPhase {
 
     private final Kit kit;

@@ -20,14 +20,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// Finds the keys that differ between replicas, for some partitions at a time.
+/// The last phase of an audit. It finds the keys that differ between replicas, for a few partitions at a time.
 ///
-/// Steps: list segments -> wait -> list them again, and keep those that differ in the same way as before -> list their
-/// keys -> wait -> list them again: those that still differ in the same way are reported -> next partitions. A
-/// difference that changes meanwhile is a write on its way.
+/// Steps:
+/// 1. List the Merkle tree segments, wait, and list them again. Keep the segments that still differ in the same way.
+/// 2. List the keys of these segments, wait, and list them again. Report the keys that still differ in the same way.
+/// 3. Continue with the next partitions.
+///
+/// A difference that changes between the two listings is caused by a write in flight.
 final class DifferingKeySearch implements AuditPhase {
 
-    /// The segments of so many partitions fit into one list.
+    /// The number of partitions whose segments always fit into one list.
     private static final int PARTITIONS_AT_ONCE = 8;
 
     private enum Phase {
@@ -120,7 +123,7 @@ final class DifferingKeySearch implements AuditPhase {
         return partition -> kit.findings().replicasOf(partition).contains(node);
     }
 
-    /// The replicas that still answer. Their answers are awaited from now on.
+    /// Returns the replicas of `partitions` that are still responsive, and starts waiting for their replies.
     private List<NodeId> waitForReplicasOf(Iterable<Integer> partitions) {
         for (Integer partition : partitions) {
             for (NodeId replica : kit.findings().replicasOf(partition)) {

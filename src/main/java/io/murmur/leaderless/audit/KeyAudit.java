@@ -15,7 +15,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Asks each replica of a key, once, what it knows of it. Lives for one question; not thread-safe.
+/// One run of `murmur explain`. It asks each replica of a key once for its state of that key. Not thread-safe.
 public final class KeyAudit implements PeerInquiry<KeyReport> {
 
     private final Key key;
@@ -26,9 +26,9 @@ public final class KeyAudit implements PeerInquiry<KeyReport> {
     private final SortedMap<NodeId, KeyReport.Shown> shown = new TreeMap<>();
     private final SortedMap<NodeId, Refusal> declined = new TreeMap<>();
 
-    /// A question that was not asked yet.
+    /// Creates the query. It sends no request until [#begin] is called.
     ///
-    /// @param plan of which the partition map and who is away count
+    /// @param plan provides the partition map and the unreachable nodes. Its other components are ignored
     public KeyAudit(Key key, AuditPlan plan, AuditSettings settings, Correlations correlations) {
         PartitionMap partitionMap = plan.partitionMap();
         this.key = key;
@@ -67,7 +67,7 @@ public final class KeyAudit implements PeerInquiry<KeyReport> {
 
     @Override
     public void breakOff() {
-        // Who has not answered yet is missing in the report.
+        // Nothing to do: replicas that have not replied yet are missing from the report.
     }
 
     @Override

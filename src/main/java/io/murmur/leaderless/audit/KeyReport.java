@@ -12,11 +12,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What the replicas of a key know of it.
+/// The state of one key on each of its replicas.
 ///
-/// @param shown the answers, in the order of the partition map
-/// @param silent replicas that did not answer
-/// @param declined replicas that refused to answer, and why
+/// @param shown the replies, in the order of the partition map
+/// @param silent the replicas that did not reply
+/// @param declined the replicas that rejected the request, with the reason
 public record KeyReport(
         Key key, int partition, List<Shown> shown, List<NodeId> silent, SortedMap<NodeId, Refusal> declined) {
 
@@ -26,10 +26,10 @@ public record KeyReport(
         declined = Collections.unmodifiableSortedMap(new TreeMap<>(declined));
     }
 
-    /// The answer of one replica.
+    /// The reply of one replica.
     ///
-    /// @param object null if it cannot be read
-    /// @param arrival how the object came there; null if not recorded
+    /// @param object the replica's object, or null if it cannot be read
+    /// @param arrival how the object reached the replica, or null if that was not recorded
     public record Shown(
             NodeId replica,
             @Nullable StoredObject object,

@@ -5,25 +5,25 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 
-/// A task that collects information from nodes, this one included. It ends by itself, whether they answer or not. Not
-/// thread-safe.
+/// A task that collects information from nodes, including this one. It always ends, whether or not the nodes reply.
+/// Not thread-safe.
 ///
-/// @param <R> type of the result
+/// @param <R> the type of the result
 public interface PeerInquiry<R> {
 
     void begin(Now now, Outputs<?> out);
 
-    /// A node has answered. Answers to other requests are ignored.
+    /// Handles a reply from a node. Replies to the requests of other tasks are ignored.
     void answered(NodeId from, SyncReply reply, Now now, Outputs<?> out);
 
-    /// Time has passed.
+    /// Handles a timer tick.
     void tick(Now now, Outputs<?> out);
 
-    /// Ends the task, because the time is over.
+    /// Ends the task early, because its deadline has passed.
     void breakOff();
 
     boolean isDone();
 
-    /// The result so far.
+    /// Returns the result so far.
     R report();
 }

@@ -9,8 +9,8 @@ import io.murmur.machine.Outputs;
 import java.util.ArrayDeque;
 import java.util.TreeMap;
 
-/// Makes all replicas read all their rows, page by page and at the same time. If a replica does not finish a
-/// partition, that partition counts as not fully read.
+/// The optional phase of an audit in which all replicas read and check all their rows. The replicas work in parallel,
+/// one page at a time. If a replica does not finish a partition, that partition counts as not fully read.
 final class RowReadCheck implements AuditPhase {
 
     private final Kit kit;
@@ -59,7 +59,7 @@ final class RowReadCheck implements AuditPhase {
         reader.partitions.clear();
     }
 
-    /// The time is over.
+    /// Marks all unfinished partitions as not fully read, because the deadline has passed.
     void breakOff() {
         readers.values().forEach(this::leaveUnread);
     }
@@ -91,7 +91,8 @@ final class RowReadCheck implements AuditPhase {
         tick(now, out);
     }
 
-    /// Ignores an answer that makes no progress, which would be requested for ever.
+    /// Returns whether `page` is for the current partition and makes progress. A page without progress would be
+    /// requested forever.
     private static boolean isWanted(SyncReply.Inspected page, Reader reader) {
         return page.partition() == reader.partitions.getFirst()
                 && page.nextSegment() > reader.segment

@@ -1,13 +1,16 @@
-/// Verifies that replicas hold the same data, by asking all of them. This is what `murmur verify` shows.
+/// Verifies that replicas hold the same data, by querying all of them. `murmur verify` shows the result. The entry
+/// point is [Audit], and the result is an [AuditReport].
 ///
-/// ```
-/// ClockComparison: clock and root of each partition, from each replica, until all are equal or the time is over
-///     -> RowReadCheck, if requested: each replica reads all its rows, and reports damage
-///     -> DifferingKeySearch: the keys that differ, in partitions that do
-/// ```
+/// An audit has these phases:
+/// 1. [ClockComparison] requests the clock and Merkle root of each partition from each replica, until all are equal
+///    or the timeout expires.
+/// 2. [RowReadCheck] runs only on request. Each replica reads all its rows and reports any damage.
+/// 3. [DifferingKeySearch] finds the keys that differ, in the partitions that differ.
 ///
-/// [Audit] is the entry, and [AuditReport] the result. Invariants: an audit changes no data. Replicas count as equal
-/// only if they reported equal data during the audit. A node that does not answer never counts as equal.
+/// Invariants:
+/// - An audit changes no data.
+/// - Replicas count as equal only if they reported equal data during the audit.
+/// - A node that does not reply never counts as equal.
 @NullMarked
 package io.murmur.leaderless.audit;
 

@@ -8,10 +8,11 @@ import io.murmur.machine.NodeId;
 /// The inputs of [HandoffMachine].
 public sealed interface HandoffInput extends Message {
 
-    /// A replica answered. Answers to other requests are ignored.
+    /// A replica has replied. Replies to the requests of other machines are ignored.
     record Replied(NodeId from, ReplicaReply reply) implements HandoffInput {}
 
-    /// A node, this one included, reported what it holds. Answers to other requests are ignored.
+    /// A node, which may be this node, has replied to a request about its data. Replies to the requests of other
+    /// machines are ignored.
     record Told(NodeId from, SyncReply reply) implements HandoffInput {}
 
     /// Time has passed.

@@ -20,27 +20,31 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Brings home what this node keeps of partitions it does not own, one partition after the other: writes that it took
-/// for others, and replicas that it has given up. Nothing of it has to survive: what is not home yet is found again.
-/// Not thread-safe.
+/// The state machine for hinted handoff. It delivers the data that this node stores for partitions that it does not
+/// own. That data is either writes that the node accepted as a fallback node, or a replica that has moved away.
 ///
-/// Resting -> Looking which partitions have something -> one [HandoffRound] for each of which enough replicas can be
-/// reached -> Resting.
+/// The machine periodically checks which of these partitions hold data. It then runs one [HandoffRound] after the
+/// other, for each partition that has enough reachable replicas.
+///
+/// The state is not persistent: after a restart, the next check finds the undelivered data again. Not thread-safe.
 public final class HandoffMachine implements ClusterMachine<HandoffInput, HandoffNotice> {
 
-    /// So often a leaving node lets anti-entropy bring its last events to the others, before it pushes all its keys.
+    /// The number of rounds for which a leaving node waits for anti-entropy to deliver its last events. After that,
+    /// it pushes all its keys.
     private static final int WAITS_MAX = 5;
 
     private final ActorId self;
     private final HandoffSettings settings;
     private final Correlations correlations;
     private final ArrayDeque<ReplicaClock> due = new ArrayDeque<>();
-    /// Up to which of its own events this process has had replicas told that nothing is missing.
+    /// For each partition, the counter up to which this process has told the replicas that none of this node's
+    /// events is missing.
     private final TreeMap<Integer, Long> accountedFor = new TreeMap<>();
-    /// The partitions that this node is leaving and holds nothing of any more, each with its epoch.
+    /// The partitions that this node is leaving and in which it holds no more data, each with its epoch.
     private final TreeMap<Integer, Long> emptied = new TreeMap<>();
 
-    /// How often the replicas of a partition that this node is leaving have lacked some of its events.
+    /// For each partition that this node is leaving, the number of rounds in which the replicas lacked some of its
+    /// events.
     private final TreeMap<Integer, Integer> waits = new TreeMap<>();
 
     private long lookedEpoch;
@@ -50,21 +54,23 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
     private long lookNanos;
     private boolean isStarted;
 
-    /// Handoff that has not begun.
+    /// Creates the machine when the process starts.
     ///
-    /// @param self this node, as it names events now
+    /// @param self the writer id under which this node currently creates events
     public HandoffMachine(ActorId self, HandoffSettings settings, Correlations correlations) {
         this.self = self;
         this.settings = settings;
         this.correlations = correlations;
     }
 
-    /// The partitions that this node has left behind, each with the epoch in which it did. A live view.
+    /// Returns a live view of the partitions that this node is leaving and has emptied, each with the epoch in
+    /// which it did so.
     public Map<Integer, Long> emptied() {
         return Collections.unmodifiableMap(emptied);
     }
 
-    /// The last epoch of the map in which this node kept nothing for others; 0 if there was none.
+    /// Returns the last epoch of the partition map in which this node stored no data for other nodes, or 0 if there
+    /// was none.
     public long emptyEpoch() {
         return emptyEpoch;
     }
@@ -119,7 +125,8 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
         }
     }
 
-    /// What was released is gone from the rows, but events that it had superseded may not be accounted for yet.
+    /// Selects the partitions that need a round. A partition without rows may still need one, because the replicas
+    /// may not have been told about events that the released rows had superseded.
     private void found(List<ReplicaClock> clocks, ClusterState cluster) {
         lookCorrelation = 0;
         due.clear();
@@ -164,7 +171,8 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
         }
     }
 
-    /// In the joint stage the leaving replica does not count: the joining one may have caught up already.
+    /// Returns the reachable replicas of `partition`. In the joint stage of a move the leaving replica does not
+    /// count, because the joining replica may already have caught up with it.
     private static List<NodeId> ownersOf(int partition, ClusterState cluster) {
         PartitionMap.ReplicaSet replicas = cluster.replicasOf(partition);
         List<NodeId> owners = new ArrayList<>(replicas.nodes());

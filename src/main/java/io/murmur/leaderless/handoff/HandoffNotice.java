@@ -2,16 +2,16 @@ package io.murmur.leaderless.handoff;
 
 import io.murmur.machine.Message;
 
-/// What hinted handoff reports to its own node.
+/// The results that hinted handoff reports to its own node.
 public sealed interface HandoffNotice extends Message {
 
-    /// The replicas of a partition now hold data that was kept here for them.
+    /// The replicas of a partition have received data that this node stored for them.
     ///
-    /// @param keys number of keys removed here
+    /// @param keys the number of keys that were removed from this node
     record HandedOff(int partition, int keys) implements HandoffNotice {}
 
-    /// Not all data could be handed over. It will be tried again.
+    /// Some data could not be delivered. The handoff will be retried.
     ///
-    /// @param why for the log
+    /// @param why the reason, for the log
     record Deferred(int partition, String why) implements HandoffNotice {}
 }

@@ -28,23 +28,29 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Brings home what is kept here of one partition.
+/// One attempt to deliver this node's data of one partition to the partition's replicas.
 ///
-/// Asking the replicas what they know of this node's events. If not all -> Pushing each key to them -> Filling: those
-/// that hold all are told that what they have not seen of this node's events carries no data. Then -> Releasing: each
-/// key is pushed once more, and is kept here no more if enough replicas hold it. A replica that does not take something
-/// takes no further part; if too few are left the round ends.
+/// Phases:
+/// 1. `ASKING`: ask the replicas which of this node's events they have. If they have all, skip to phase 4.
+/// 2. `PUSHING`: send each key to the replicas.
+/// 3. `FILLING`: tell the replicas that stored all keys that the events of this node which they have not seen carry
+///    no data. They fill the gaps in their clocks.
+/// 4. `RELEASING`: send each key once more, and *release* it, that is, remove it from this node, if enough replicas
+///    hold it.
 ///
-/// Why filled first: an event that was superseded here never comes home, and a clock that has a gap for it would keep
-/// its owner from ever vouching for a deleted key (`src/docs/design-repair.md`, "Purging deleted keys"). Whoever is
-/// told must hold what lives of those events; once something of them is released, one that comes later could not be
-/// pushed all of it.
+/// A replica that rejects a request takes no further part. The round ends if too few replicas are left.
 ///
-/// A replica that is leaving takes no more writes. If enough replicas have applied all its events, Asking -> Dropping:
-/// its keys are released without being pushed.
+/// Filling is needed because an event that was superseded on this node is never delivered. The gap in a replica's
+/// clock would prevent that replica from ever voting to purge a deleted key (`src/docs/design-repair.md`, "Purging
+/// deleted keys"). Filling must come before releasing, because a replica may fill a gap only if it holds all live
+/// events in that range. Once some of them are released, they can no longer be sent to a replica that joins later.
+///
+/// A leaving replica accepts no more writes. If enough replicas have applied all its events, `ASKING` is followed by
+/// `DROPPING`, which releases the keys without sending them.
 final class HandoffRound {
 
-    /// How the keys go.
+    /// How the keys leave this node. `PUSH` always sends them. The other two modes drop the keys if enough replicas
+    /// have all events, and otherwise wait for a later round or push.
     enum Manner {
         PUSH,
         DROP_OR_WAIT,
@@ -71,15 +77,16 @@ final class HandoffRound {
     private final ArrayDeque<ListedKey> page = new ArrayDeque<>();
     private final List<KeyHandoff> underWay = new ArrayList<>();
     private final Correlations correlations;
-    /// Asks this node for the pages of its keys.
+    /// Requests the pages of keys from this node.
     private final RequestSender listing;
     private Phase phase = Phase.ASKING;
     private long correlation;
-    /// Up to which of this node's events replicas need not be told, or must not be, since rows are released.
+    /// The counter of this node's events up to which no gaps are filled. Either the replicas have no gap there, or
+    /// filling is unsafe because rows were already released.
     private long known;
-    /// What this process knows of that by itself; null if only the replicas can say.
+    /// The value of `known` according to this process's own history, or null if only the replicas can provide it.
     private @Nullable Long accountedFor;
-    /// Up to which of this node's events each replica has no gap; `ceiling` at most.
+    /// For each replica, the counter up to which it has all of this node's events. At most `ceiling`.
     private final TreeMap<NodeId, Long> gapless = new TreeMap<>();
 
     private int nextSegment;
@@ -92,9 +99,9 @@ final class HandoffRound {
     private boolean unread;
     private int released;
 
-    /// @param self this node, as it names events now
-    /// @param replicas N
-    /// @param own this node's replica as it was before the round
+    /// @param self the writer id under which this node currently creates events
+    /// @param replicas the number of replicas, N
+    /// @param own the state of this node's replica before the round
     HandoffRound(ActorId self, int replicas, HandoffSettings settings, ReplicaClock own, Correlations correlations) {
         this.self = self;
         this.replicas = replicas;
@@ -106,7 +113,10 @@ final class HandoffRound {
         this.ceiling = own.clock().appliedOf(self).contiguousTo();
     }
 
-    /// @param earlierCeiling that of the last round of this process that has accounted for all; null if there was none
+    /// Starts the round by requesting the clocks of `replicas`.
+    ///
+    /// @param earlierCeiling the ceiling of this process's last round that accounted for all events, or null if
+    ///     there was none
     void begin(List<NodeId> replicas, Manner how, @Nullable Long earlierCeiling, Now now, Outputs<HandoffNotice> out) {
         boolean hasReleasedNothing = own.purgeEpoch() == 0;
         accountedFor = hasReleasedNothing && earlierCeiling == null ? Long.valueOf(0) : earlierCeiling;
@@ -121,7 +131,8 @@ final class HandoffRound {
         poll.ask(question, now, out);
     }
 
-    /// Whether all have answered, or have had the time to. Who has not agreed takes no further part.
+    /// Returns whether all replicas have replied or timed out. If so, the replicas that did not confirm take no
+    /// further part.
     private boolean isAnswered() {
         if (poll.isOver()) {
             taking.removeIf(replica -> !poll.hasAgreed(replica));
@@ -152,7 +163,7 @@ final class HandoffRound {
             nextSegment = listed.nextSegment();
             goOn(now, out);
         } else {
-            end("a row here cannot be read", out);
+            end("a local row cannot be read", out);
         }
     }
 
@@ -186,7 +197,8 @@ final class HandoffRound {
         }
         List<Long> ascending = gapless.values().stream().sorted().toList();
         long ofQuorum = ascending.get(ascending.size() - quorum);
-        // Fewer replicas that know may leave or lose a disk. But they may be the only ones to tell what is released.
+        // Knowledge that fewer than a quorum of replicas have is not safe, because they may leave or lose a disk. But
+        // those replicas may be the only ones that know which events were already released.
         boolean waitsForQuorum = accountedFor == null && manner != Manner.PUSH && ofQuorum < ascending.getLast();
         if (ofQuorum == ceiling || waitsForQuorum) {
             known = ofQuorum;
@@ -209,7 +221,7 @@ final class HandoffRound {
 
     private boolean endsForWantOfReplicas(Outputs<HandoffNotice> out) {
         if (taking.size() < quorum) {
-            end("too few replicas take it", out);
+            end("too few replicas accept the data", out);
         }
         return isDone();
     }
@@ -232,7 +244,8 @@ final class HandoffRound {
         goOn(now, out);
     }
 
-    /// Starts with further keys. Lists them as if the latest possible time had come: then all count as expired.
+    /// Starts the handoff of further keys. To list all keys, it requests the keys that are expired at the latest
+    /// possible time.
     private void goOn(Now now, Outputs<HandoffNotice> out) {
         if (phase != Phase.PUSHING && phase != Phase.RELEASING && phase != Phase.DROPPING) {
             return;
@@ -328,7 +341,7 @@ final class HandoffRound {
         } else if (phase == Phase.FILLING) {
             releaseIfFilled(now, out);
         } else if (listing.failure(now) != null) {
-            end("this node does not list its keys", out);
+            end("listing the local keys has timed out", out);
         }
         goOn(now, out);
     }
@@ -337,17 +350,17 @@ final class HandoffRound {
         return phase == Phase.DONE;
     }
 
-    /// Whether enough replicas know that nothing is missing of this node's events up to [#ceiling].
+    /// Returns whether enough replicas know that none of this node's events up to [#ceiling] is missing.
     boolean hasAccountedForAll() {
         return known >= ceiling;
     }
 
-    /// Whether a leaving replica has gone through all its keys.
+    /// Returns whether a leaving replica has processed all its keys.
     boolean hasDroppedAll() {
         return hasDroppedAll;
     }
 
-    /// The last of this node's own events before the round.
+    /// Returns the counter of the last event that this node created before the round.
     long ceiling() {
         return ceiling;
     }

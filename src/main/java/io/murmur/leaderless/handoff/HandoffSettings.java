@@ -4,26 +4,28 @@ import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.dialogue.Quorums;
 
-/// How what was kept for others is brought home.
+/// The settings of hinted handoff.
 ///
-/// @param namespaces say how many replicas have to hold a write
-/// @param lookMillis how long to wait between two looks for something that is to be brought home
-/// @param answerMillis how long a replica, or the own lane, has to answer
-/// @param atOnce keys that are on their way at one time
-/// @param safeguards all on, but in tests
+/// @param namespaces the namespaces, which define how many replicas must hold a write
+/// @param lookMillis the interval between two checks for data to deliver
+/// @param answerMillis the timeout of a request to a replica or to a local lane
+/// @param atOnce the maximum number of keys in flight
+/// @param safeguards the enabled safety rules. Only tests disable any
 public record HandoffSettings(
         NamespaceSource namespaces, long lookMillis, long answerMillis, int atOnce, Safeguards safeguards) {
 
-    /// Of a running node.
+    /// Returns the settings that a real node uses.
     ///
-    /// @param namespaces say how many replicas have to hold a write
+    /// @param namespaces the namespaces, which define how many replicas must hold a write
     public static HandoffSettings of(NamespaceSource namespaces) {
         return new HandoffSettings(namespaces, 1_000, 2_000, 16, Safeguards.ALL);
     }
 
-    /// So many replicas that they hold a write durably, and that one of them was among those who took part before.
+    /// Returns the number of replicas that must take part in a round. It is at least the write quorum, so that the
+    /// writes are durable. It is also at least a majority, so that one of the replicas took part in the previous
+    /// round.
     ///
-    /// @param replicas N
+    /// @param replicas the number of replicas, N
     int quorumOf(int replicas) {
         return Math.clamp(namespaces.current().sloppyWriteQuorumMax(), Quorums.majorityOf(replicas), replicas);
     }

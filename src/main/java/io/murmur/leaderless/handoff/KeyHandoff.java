@@ -27,14 +27,17 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// One key on its way home.
+/// Delivers one key from this node to the replicas of its partition, as part of a [HandoffRound].
 ///
-/// Loading what is kept here -> Pushing it to all replicas that take part -> Done, or Releasing it here first if enough
-/// of them hold it. Pushing -> Doubting: one of them has seen something of it go, and refuses it; they are asked what
-/// they hold -> Weeding here what enough of them have seen go -> Loading, once more.
+/// It loads the local object and pushes it to all participating replicas. If enough of them store it, and the round
+/// releases keys, it then removes the key from this node.
+///
+/// A replica rejects the object if it has seen one of its events purged. In that case this class asks all replicas
+/// for their state of the key, removes the local siblings that enough replicas know to be purged, and starts again.
 final class KeyHandoff {
 
-    /// Once as it is, once without what others have seen go, and once more for what came meanwhile.
+    /// The maximum number of pushes: one with the original object, one without the purged siblings, and one for
+    /// changes in the meantime.
     private static final int ATTEMPTS_MAX = 3;
 
     private enum Phase {
@@ -53,9 +56,9 @@ final class KeyHandoff {
     private final TreeMap<Dot, Integer> denials = new TreeMap<>();
     private StoredObject object = StoredObject.ABSENT;
     private Phase phase = Phase.LOADING;
-    /// Of this phase.
+    /// The replies to the request of the current phase.
     private Poll poll;
-    /// Who was sent the object last.
+    /// The replies to the most recent push.
     private Poll pushed;
     private boolean doubted;
     private long correlation;
@@ -63,13 +66,13 @@ final class KeyHandoff {
     private boolean unread;
     private boolean released;
 
-    /// What all keys of a partition have in common.
+    /// The parameters that all keys of a round share.
     ///
-    /// @param writer this node, as it names events now
-    /// @param quorum of replicas that have to hold a key before it is released
-    /// @param replicas N
-    /// @param releases whether keys are released, and not only pushed
-    /// @param ceiling the last of this node's own events that replicas know to be all accounted for
+    /// @param writer the writer id under which this node currently creates events
+    /// @param quorum the number of replicas that must hold a key before it is released
+    /// @param replicas the number of replicas, N
+    /// @param releases whether keys are released after they are pushed
+    /// @param ceiling the counter up to which the replicas know that none of this node's events is missing
     record Plan(
             ActorId writer,
             HandoffSettings settings,
@@ -85,7 +88,7 @@ final class KeyHandoff {
         }
     }
 
-    /// @param replicas that take part
+    /// @param replicas the replicas that take part in the round
     KeyHandoff(Plan plan, Key key, Collection<NodeId> replicas, Correlations correlations) {
         this.plan = plan;
         this.key = key;
@@ -123,7 +126,7 @@ final class KeyHandoff {
         return new Routing(correlation, plan.partition(), plan.epoch());
     }
 
-    /// Whether a reply with this correlation is for it.
+    /// Returns whether a reply with this correlation id belongs to the pending request.
     boolean isAsked(long about) {
         return phase != Phase.DONE && about == correlation;
     }
@@ -157,7 +160,7 @@ final class KeyHandoff {
         }
     }
 
-    /// It cannot be read, or this node does not answer itself.
+    /// Ends the handoff of the key, because the local object cannot be read or the local lane has not replied.
     private void giveUp() {
         unread = true;
         phase = Phase.DONE;
@@ -200,19 +203,21 @@ final class KeyHandoff {
         }
     }
 
-    /// What was named since the round began waits for the next one.
+    /// Returns whether the replicas have accounted for all of this node's events in the object. A key with an event
+    /// that was created after the round began has to wait for the next round.
     private boolean isAccountedFor() {
         return object.context().counterOf(plan.writer()) <= plan.ceiling();
     }
 
-    /// Drops the key here, unless its object has another digest by now.
+    /// Removes the key from this node, unless the digest of its object has changed in the meantime.
     void release(long digest, Now now, Outputs<?> out) {
         var release = new ReplicaRequest.Release(routing(), key, digest);
         ask(Phase.RELEASING, release, List.of(plan.self()), now, out);
     }
 
-    /// Of N - W + 1 replicas one held every write that was acknowledged, unless it has seen it go: where so many have,
-    /// a lost row is no explanation.
+    /// Once all replicas have replied, removes the siblings that N - W + 1 of them know to be purged. Every
+    /// acknowledged write was on at least one of these replicas, so a lost row cannot explain why all of them lack
+    /// the event.
     private void weedIfHeard(Now now, Outputs<?> out) {
         if (!poll.isOver()) {
             return;
@@ -246,7 +251,7 @@ final class KeyHandoff {
         return phase == Phase.DONE;
     }
 
-    /// Whether what is kept here could not be read.
+    /// Returns whether the local object could not be read.
     boolean isUnread() {
         return unread;
     }
@@ -255,7 +260,7 @@ final class KeyHandoff {
         return released;
     }
 
-    /// Replicas that took part, and do not hold it.
+    /// Returns the participating replicas that have not stored the key.
     List<NodeId> missing() {
         return object.isKnown() && !released
                 ? replicas.stream()

@@ -1,12 +1,12 @@
-/// Brings home what a node keeps of partitions it does not own: in a sloppy namespace it stood in for replicas that
-/// could not be reached (`src/docs/design-replication.md`, "Sloppy quorums").
-///
-/// What is not here: who stands in, and when (`cluster.ring`, `leaderless.operation.quorum`).
+/// Hinted handoff: delivers the data that a node stores for partitions that it does not own. In a sloppy namespace,
+/// such a fallback node accepts writes for replicas that are unreachable (`src/docs/design-replication.md`, "Sloppy
+/// quorums"). The entry point is [HandoffMachine]. Fallback nodes are chosen in `cluster.ring` and
+/// `leaderless.operation.quorum`.
 ///
 /// After pushing all keys, the fallback node tells the replicas that none of its events are missing. A majority must
 /// receive this notice, not counting a leaving replica. The notice excludes events whose rows the fallback node has
-/// already dropped, because the replica may lack them. After a restart, the fallback node no longer knows which events
-/// these are, and relies on the replica that knows most.
+/// already dropped, because the replica may lack them. After a restart, the fallback node does not know which events
+/// these are, and relies on the replica that knows the most events.
 @NullMarked
 package io.murmur.leaderless.handoff;
 

@@ -35,7 +35,7 @@ public final class ItemList {
         return items[index];
     }
 
-    /// The items as a new array in ascending order (signed), for binary search.
+    /// Returns the items as a new array in ascending signed order, for binary search.
     public long[] sorted() {
         long[] sorted = toArray();
         Arrays.sort(sorted);
@@ -46,7 +46,7 @@ public final class ItemList {
         return Arrays.copyOf(items, size);
     }
 
-    /// The items that are in exactly one of the lists. Neither list may contain an item twice.
+    /// Returns the items that are in exactly one of the lists. Neither list may contain an item twice.
     public static ItemList difference(ItemList left, ItemList right) {
         ItemList difference = new ItemList();
         addMissing(left, right.sorted(), difference);

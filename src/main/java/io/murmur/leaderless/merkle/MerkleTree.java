@@ -10,7 +10,8 @@ import io.murmur.bytes.MalformedBytes;
 /// state of one replica; not thread-safe.
 public final class MerkleTree {
 
-    /// The highest bits of a key's hash are its segment, so that a segment is a range of the index.
+    /// The number of leading bits of a key's hash that select its segment. A segment is thus a contiguous range of
+    /// the index.
     public static final int SEGMENT_BITS = 10;
 
     public static final int SEGMENTS = 1 << SEGMENT_BITS;
@@ -22,19 +23,19 @@ public final class MerkleTree {
     private long[] sums = NONE;
     private long root;
 
-    /// The segment of a key.
+    /// Returns the segment of a key.
     public static int segmentOf(long keyHash) {
         return (int) (keyHash >>> (Long.SIZE - SEGMENT_BITS));
     }
 
-    /// The first key hash (unsigned) of a segment.
+    /// Returns the first key hash (unsigned) of a segment.
     public static long firstHashOf(int segment) {
         return (long) segment << (Long.SIZE - SEGMENT_BITS);
     }
 
-    /// The item of a key.
+    /// Returns the item of a key.
     ///
-    /// @param digest of the whole object; never 0, which means "no object"
+    /// @param digest the digest of the whole object. It must not be 0, which means "no object"
     public static long itemOf(long keyHash, long digest) {
         return Mix.mix(keyHash, digest);
     }
@@ -62,12 +63,12 @@ public final class MerkleTree {
         root += correction;
     }
 
-    /// The sum of all items; 0 for an empty replica.
+    /// Returns the sum of all items, which is 0 for an empty replica.
     public long root() {
         return root;
     }
 
-    /// The sum of a segment's items; 0 for an empty one.
+    /// Returns the sum of a segment's items, which is 0 for an empty segment.
     public long segment(int segment) {
         return sums.length == 0 ? 0 : sums[segment];
     }

@@ -31,7 +31,7 @@ public final class Sketch {
     private final long[] sums;
     private final int[] checks;
 
-    /// The sketch of the empty set.
+    /// Creates the sketch of the empty set.
     public Sketch(int symbols) {
         Invariant.check(symbols > 0 && symbols <= SYMBOLS_MAX, "a sketch has 1 to 65536 symbols");
         this.sums = new long[symbols];
@@ -43,7 +43,7 @@ public final class Sketch {
         this.checks = checks;
     }
 
-    /// The first `symbols` symbols of the set of `items`, which must be distinct.
+    /// Returns a sketch with `symbols` symbols of the set of `items`, which must be distinct.
     public static Sketch of(long[] items, int symbols) {
         Sketch sketch = new Sketch(symbols);
         for (long item : items) {
@@ -72,8 +72,9 @@ public final class Sketch {
         return (int) (Mix.mix(item, 0x6D65726B6C65L) >>> 32);
     }
 
-    /// The next symbol that contains the item, where `random` is derived from the item. The distance grows with the
-    /// index, so that symbol i contains an item with probability 1 / (1 + i/2) (section 4.2 of the source).
+    /// Returns the index of the next symbol that contains the item. `random` is derived from the item. The distance
+    /// grows with the index, so that symbol i contains an item with probability 1 / (1 + i/2) (section 4.2 of the
+    /// paper).
     private static int nextPlace(int place, long random) {
         double uniform = ((random >>> 11) + 1) * 0x1p-53;
         double step = Math.ceil((place + 1.5) * (1 / Math.sqrt(uniform) - 1));
@@ -82,12 +83,13 @@ public final class Sketch {
 
     /// The difference of two sets.
     ///
-    /// @param complete whether `items` contains all of it
+    /// @param complete whether `items` is the whole difference
     /// @param items items that are in exactly one of the sets
-    /// @param estimate approximate size of the difference; 0 if it is too large to estimate
+    /// @param estimate the approximate size of the difference, or 0 if it is too large to estimate
     public record Difference(boolean complete, ItemList items, int estimate) {}
 
-    /// The difference between the set of this sketch and that of `other`, which must have as many symbols.
+    /// Returns the difference between the set of this sketch and the set of `other`. Both sketches must have the
+    /// same number of symbols.
     public Difference minus(Sketch other) {
         Invariant.check(other.symbols() == symbols(), "sketches of different lengths cannot be compared");
         Sketch rest = new Sketch(sums.clone(), checks.clone());
@@ -101,8 +103,8 @@ public final class Sketch {
         return new Difference(complete, items, complete ? items.size() : estimate);
     }
 
-    /// A symbol of the second half is empty with probability (1 - p)^items, where p is the probability that it
-    /// contains a given item.
+    /// Estimates the number of items from the share of empty symbols in the second half of the sketch. A symbol is
+    /// empty with probability (1 - p)^items, where p is the probability that it contains a given item.
     private int estimate() {
         int from = sums.length / 2;
         int empty = 0;

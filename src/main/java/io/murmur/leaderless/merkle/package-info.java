@@ -1,6 +1,6 @@
-/// What two replicas compare instead of their keys: a Merkle tree over everything a replica holds, and
-/// sketches that find the difference of two sets at a price that grows with the difference, not with the
-/// sets.
+/// The data structures with which two replicas are compared without listing their keys. A [MerkleTree] summarises all
+/// data of a replica. A [Sketch] finds the difference of two sets, at a cost that grows with the difference and not
+/// with the sets. `leaderless.antientropy` uses both to compare and repair replicas.
 ///
 /// ```
 ///                root                     sum of all items below, 64 bits
@@ -10,23 +10,24 @@
 ///  item item item             item        mixed from the key's hash and the digest of its object
 /// ```
 ///
-/// A node of the tree is the *sum* of its items (modulo 2^64) and not a hash of its children: a write then
-/// changes one segment and the root by two additions, whatever the size of the replica, and sums of different
-/// orders of events are equal. Two levels are enough, because children are not compared one by one: [Sketch]
-/// sends some 17 bytes for each child that differs, whether there are ten or ten thousand.
+/// A node of the tree is the *sum* of its items (modulo 2^64), not a hash of its children. A write therefore updates
+/// one segment and the root with two additions, whatever the size of the replica, and the order of events does not
+/// affect the sums. Two levels are enough, because children are not compared one by one. A sketch needs about 17
+/// bytes for each child that differs, whether the parent has ten children or ten thousand.
 ///
-/// Sources: Merkle, "A Digital Signature Based on a Conventional Encryption Function" (1987), for the tree;
-/// Bellare and Micciancio, "A New Paradigm for Collision-Free Hashing: Incrementality at Reduced Cost"
-/// (1997), for sums in place of hashes of hashes; Yang, Gilad, Alizadeh, "Practical Rateless Set
-/// Reconciliation" (SIGCOMM 2024), for the sketch.
+/// Invariants:
+/// - A tree depends only on the data of the replica, not on the order in which the data arrived.
+/// - An absent key has no item.
 ///
-/// Invariants: a tree is a function of what the replica holds, whatever the order in which it came; an absent
-/// key has no item. Entry classes: [MerkleTree], [Sketch]. The comparison and repair of replicas are in
-/// `leaderless.antientropy`.
+/// The hashes protect against accidental collisions, not against attackers. A client cannot choose the digest of an
+/// object, because the digest covers the dot and the timestamp of the write. Murmur does not tolerate malicious
+/// nodes.
 ///
-/// Hashes here keep accidents apart, not attackers: a client does not choose the digest of an object, which
-/// covers the dot and the time its write was given, and nodes that lie are not among the faults Murmur
-/// tolerates.
+/// Sources:
+/// - The tree: Merkle, "A Digital Signature Based on a Conventional Encryption Function" (1987).
+/// - Sums instead of nested hashes: Bellare and Micciancio, "A New Paradigm for Collision-Free Hashing:
+///   Incrementality at Reduced Cost" (1997).
+/// - The sketch: Yang, Gilad and Alizadeh, "Practical Rateless Set Reconciliation" (SIGCOMM 2024).
 @NullMarked
 package io.murmur.leaderless.merkle;
 

@@ -3,20 +3,22 @@ package io.murmur.leaderless.outage;
 import io.murmur.machine.NodeId;
 import java.util.List;
 
-/// A time in which this node could not reach another one, as this node saw it. Immutable. Times are milliseconds of
-/// this node's wall clock.
+/// A period in which this node could not reach another node, as this node observed it. Immutable. Times are
+/// milliseconds on this node's wall clock.
 ///
 /// @param peer the other node
-/// @param sinceStart whether it began with this process; nobody recorded the time before
-/// @param fromMillis when it was noticed
-/// @param untilMillis when the other node was reachable again; [#NOT_YET] while it is not
-/// @param writes number of writes that this node coordinated during that time
-/// @param objects number of objects fetched from the other node afterwards, until both held the same data
-/// @param bytes total size of these objects
-/// @param agreedMillis when this node, for the first time afterwards, held the same data as the other one in each
-///     common partition, or had fetched everything it lacked; [#NOT_YET] if that has not happened
-/// @param conflictCount number of keys written on both sides
-/// @param conflicts the first of them
+/// @param sinceStart whether the outage began with the start of this process. The time before the start is not
+///     recorded
+/// @param fromMillis when the outage was detected
+/// @param untilMillis when the peer became reachable again, or [#NOT_YET]
+/// @param writes the number of writes that this node coordinated during the outage
+/// @param objects the number of objects that were fetched from the peer afterwards, until both nodes held the same
+///     data
+/// @param bytes the total size of these objects
+/// @param agreedMillis when this node had caught up with the peer in every shared partition, or [#NOT_YET]. It has
+///     caught up once both hold the same data, or once it has fetched all data that it lacked
+/// @param conflictCount the number of keys that were written on both sides
+/// @param conflicts the first of these keys
 public record Outage(
         NodeId peer,
         boolean sinceStart,
@@ -29,14 +31,14 @@ public record Outage(
         long conflictCount,
         List<ConflictingKey> conflicts) {
 
-    /// Stands for a time that has not come.
+    /// The value of a timestamp whose event has not happened yet.
     public static final long NOT_YET = 0;
 
     public Outage {
         conflicts = List.copyOf(conflicts);
     }
 
-    /// Whether it is over, and both nodes hold the same data again.
+    /// Returns whether the outage is over and both nodes hold the same data again.
     public boolean isHealed() {
         return agreedMillis != NOT_YET;
     }

@@ -15,12 +15,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Records the outages of a node. Mutable; not thread-safe.
+/// Records the outages between this node and the other nodes. Mutable, and not thread-safe.
 ///
-/// States for each other node: reachable -> unreachable ([#lost]) -> healing ([#found]) -> reachable, once both nodes
-/// have held the same data in every common partition ([#agreed]). A node that becomes unreachable while healing
-/// continues the same outage, since the network may be unstable for a moment. An outage that began with the start of
-/// the process ends when the node is found.
+/// Each peer goes through the states reachable, unreachable ([#lost]), healing ([#found]) and reachable again.
+/// Healing ends once both nodes have held the same data in every shared partition ([#agreed]).
+///
+/// If a peer becomes unreachable while healing, the same outage continues, because the network may be unstable for a
+/// moment. The exception is an outage that began with the start of the process: it ends, and a new outage begins.
 public final class OutageLog {
 
     /// Maximum number of past outages.
@@ -58,8 +59,8 @@ public final class OutageLog {
             this.unsettled = unsettled;
         }
 
-        /// A key may change several times before the conflict is resolved. If it is stored, it is counted once;
-        /// otherwise each change counts.
+        /// Records a conflicting key. A key may change several times before its conflict is resolved. It is
+        /// counted once if it fits into the stored list, and otherwise once for each change.
         void add(ConflictingKey conflict) {
             if (conflicts.contains(conflict)) {
                 return;
@@ -87,11 +88,11 @@ public final class OutageLog {
         }
     }
 
-    /// For a process that has just started: all other nodes are unreachable.
+    /// Creates the log when the process starts. All other nodes count as unreachable at first.
     ///
-    /// @param shared the partitions that this node shares with each other one
-    /// @param before the history of earlier processes
-    /// @param nowMillis start of this process
+    /// @param shared the partitions that this node shares with each other node
+    /// @param before the history that earlier processes have stored
+    /// @param nowMillis the start time of this process
     public OutageLog(Map<NodeId, Set<Integer>> shared, OutageHistory before, long nowMillis) {
         this.shared = Collections.unmodifiableMap(new TreeMap<>(shared));
         this.ended = new ArrayDeque<>(before.newestFirst());
@@ -101,11 +102,11 @@ public final class OutageLog {
         }
     }
 
-    /// The partition map has changed. Outages of nodes that are no members any more are forgotten: they
-    /// could never heal.
+    /// Applies a change of the partition map. The outages of nodes that have left the cluster are removed, because
+    /// they could never heal.
     ///
     /// @param current the partitions that this node shares with each other member
-    /// @param joined the members that are new; their absence until now is no outage
+    /// @param joined the new members. Their absence before they joined does not count as an outage
     public void follow(Map<NodeId, Set<Integer>> current, Set<NodeId> joined, long nowMillis) {
         shared = Collections.unmodifiableMap(new TreeMap<>(current));
         ended.removeIf(outage -> !current.containsKey(outage.peer()));
@@ -125,9 +126,9 @@ public final class OutageLog {
         return partitions == null ? new TreeSet<>() : new TreeSet<>(partitions);
     }
 
-    /// A node is unreachable. Ignored if it was already.
+    /// Records that `peer` is unreachable. Does nothing if it already was.
     ///
-    /// @param writes number of writes that this node has coordinated since it started
+    /// @param writes the number of writes that this node has coordinated since it started
     public void lost(NodeId peer, long nowMillis, long writes) {
         Running cut = running.get(peer);
         if (cut != null && cut.untilMillis == Outage.NOT_YET) {
@@ -144,9 +145,9 @@ public final class OutageLog {
         running.put(peer, new Running(peer, false, nowMillis, writes, unsettled(peer)));
     }
 
-    /// A node is reachable. Ignored if it was already.
+    /// Records that `peer` is reachable. Does nothing if it already was.
     ///
-    /// @param writes number of writes that this node has coordinated since it started
+    /// @param writes the number of writes that this node has coordinated since it started
     public void found(NodeId peer, long nowMillis, long writes) {
         Running cut = running.get(peer);
         if (cut != null && cut.untilMillis == Outage.NOT_YET) {
@@ -156,7 +157,7 @@ public final class OutageLog {
         }
     }
 
-    /// Objects from a node were stored here.
+    /// Records that objects from `peer` were stored on this node.
     public void fetched(NodeId peer, int objects, long bytes) {
         Running cut = running.get(peer);
         if (cut != null) {
@@ -165,9 +166,9 @@ public final class OutageLog {
         }
     }
 
-    /// This node lacks nothing of what a node held in these partitions a moment ago.
+    /// Records that this node has all the data that `peer` held in these partitions a moment ago.
     ///
-    /// @return whether an outage has healed by that
+    /// @return whether this has healed an outage
     public boolean agreed(NodeId peer, Collection<Integer> partitions, long nowMillis) {
         Running cut = running.get(peer);
         if (cut == null || cut.untilMillis == Outage.NOT_YET) {
@@ -194,9 +195,11 @@ public final class OutageLog {
         }
     }
 
-    /// An object of this node has changed. It is a conflict if an event from the other side of an outage was added
-    /// beside one of this side without superseding it, and one of the two is a value. Increments and elements are
-    /// merged, so they conflict only with deletes, and an element with a value also with the same element.
+    /// Checks a changed object for a conflict. There is a conflict if an event from the other side of an outage was
+    /// added next to an existing event without superseding it, and at least one of the two is a value.
+    ///
+    /// Increments and collection elements are merged, so they conflict only with deletes. An element that has a
+    /// value, such as a hash field, also conflicts with another write of the same element.
     public void stored(RowChange row) {
         for (Sibling sibling : row.after().siblings()) {
             Running cut = running.get(sibling.dot().actor().node());
@@ -224,14 +227,14 @@ public final class OutageLog {
         return element != null && one.value() != null && other.value() != null && element.equals(other.element());
     }
 
-    /// The nodes whose writes may conflict with local ones.
+    /// Returns the nodes with an outage that has not healed. Their writes may conflict with local writes.
     public Set<NodeId> apart() {
         return Collections.unmodifiableSet(new TreeSet<>(running.keySet()));
     }
 
-    /// All recorded outages.
+    /// Returns all recorded outages.
     ///
-    /// @param writes number of writes that this node has coordinated since it started
+    /// @param writes the number of writes that this node has coordinated since it started
     public OutageHistory cuts(long writes) {
         List<Outage> all = new ArrayList<>();
         running.values().forEach(cut -> all.add(cut.outage(writes)));

@@ -15,10 +15,10 @@ public sealed interface PurgeInput {
     /// A key at a replica of this node will expire.
     record Ends(ReplicaNotice.KeyEnds key) implements PurgeInput {}
 
-    /// A deleted key cannot be purged yet, because a replica of this node lacks events of a writer that the key names.
+    /// A deleted key cannot be purged yet, because a replica of this node lacks events of one of the key's writers.
     record Missed(ReplicaNotice.EventsMissed events) implements PurgeInput {}
 
-    /// A replica of any node has answered.
+    /// A replica on any node has replied.
     record Replied(NodeId from, ReplicaReply reply) implements PurgeInput {}
 
     /// This node and `peer` held the same data in these partitions a moment ago.
@@ -28,7 +28,7 @@ public sealed interface PurgeInput {
         }
     }
 
-    /// This node listed keys without a visible value, or its clocks.
+    /// This node has replied with a list of keys that have no visible value, or with its clocks.
     record Listed(SyncReply reply) implements PurgeInput {}
 
     /// Time has passed.

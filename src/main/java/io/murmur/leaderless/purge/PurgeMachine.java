@@ -29,14 +29,16 @@ import java.util.SequencedSet;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Purges the deleted keys of the partitions this node owns first, and has all replicas count as void what nobody has
-/// of the events of writers that have ended. Nothing of it has to survive: a scan of the index begins anew with each
-/// start. Not thread-safe.
+/// The state machine that purges deleted keys, for the partitions in which this node is the first replica. It also
+/// has the replicas declare events void if their writer has ended and no node has them. Each key or range of events
+/// is handled by one [PurgeRound].
+///
+/// The state is not persistent: after a restart, a scan of the index finds the deleted keys again. Not thread-safe.
 public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotice> {
 
     private static final long LIST_MILLIS_MAX = 30_000;
 
-    /// Runs of lost events that are asked about at once.
+    /// The maximum number of ranges of lost events that are voted on at once.
     private static final int LOST_MAX = 64;
 
     private final NamespaceSource namespaces;
@@ -48,17 +50,18 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
     private ClusterState cluster;
     private @Nullable PartitionMap followed;
     private int wavesFrom;
-    /// Asks for the pages of a scan.
+    /// Requests the pages of a scan.
     private final RequestSender listing;
     private int scannedPartition = -1;
-    /// Where the next page begins. Behind the last segment if no scan is running.
+    /// The segment at which the next page begins, or the number of segments if no scan is running.
     private int nextSegment = MerkleTree.SEGMENTS;
     private long clocksCorrelation;
 
-    /// Purging that has not begun.
+    /// Creates the machine when the process starts.
     ///
-    /// @param cluster as it is known at the start; each input brings a newer one
-    /// @param namespaces if one is sloppy, any node may keep something for the replicas of a partition
+    /// @param cluster the cluster state at the start. Each input brings a newer state
+    /// @param namespaces the namespaces. If any of them is sloppy, every node may store data for the replicas of a
+    ///     partition
     public PurgeMachine(
             ClusterState cluster, NamespaceSource namespaces, PurgeSettings settings, Correlations correlations) {
         this.cluster = cluster;
@@ -96,7 +99,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         }
     }
 
-    /// Deleted keys that wait, or are on their way.
+    /// Returns the number of deleted keys that are waiting or are being purged.
     public int waiting() {
         return partitions.values().stream().mapToInt(Tombstones::size).sum();
     }
@@ -105,7 +108,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         return Optional.ofNullable(partitions.get(partition));
     }
 
-    /// Takes care of the partitions that this node owns first.
+    /// Updates the set of partitions in which this node is the first replica.
     @SuppressWarnings("ReferenceEquality") // A map that does not change stays the same object.
     private void follow(PartitionMap partitionMap, Now now) {
         if (partitionMap != followed) {
@@ -128,7 +131,8 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         scan(now, out);
     }
 
-    /// Each partition gets its turn, although not all may have keys on their way at once.
+    /// Starts the next *wave*, or batch of keys, of each partition. The number of rounds is limited, so the next
+    /// call continues with the partition at which this call stopped.
     private void beginWaves(Now now, Outputs<PurgeNotice> out) {
         for (var each : inTurn(wavesFrom)) {
             Tombstones dead = each.getValue();
@@ -143,7 +147,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         }
     }
 
-    /// All partitions, beginning with `first` or the next one.
+    /// Returns all partitions, beginning with `first` or the next higher one.
     private List<Map.Entry<Integer, Tombstones>> inTurn(int first) {
         List<Map.Entry<Integer, Tombstones>> inTurn =
                 new ArrayList<>(partitions.tailMap(first).entrySet());
@@ -151,7 +155,8 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         return inTurn;
     }
 
-    /// Not without all replicas, nor while one of them moves. Who is away now lacks something when it is back.
+    /// Returns whether all replicas of `partition` are reachable and none is moving. Also marks each unreachable
+    /// replica as behind, because it will lack deletes when it returns.
     private boolean canBePurged(int partition, Tombstones dead, Now now) {
         boolean all = cluster.replicasOf(partition).move() == null;
         for (NodeId replica : cluster.replicasOf(partition).nodes()) {
@@ -173,7 +178,8 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         clock.byActor().keySet().forEach(actor -> missed(shown.partition(), actor, clock.missingOf(actor), now, out));
     }
 
-    /// Whether the writer has ended for sure its own node says when it is asked, unless that node is lost.
+    /// Starts a vote on declaring missing events void, if their writer seems to have ended. The writer's node also
+    /// votes, unless it is lost, because only that node knows for certain that the writer has ended.
     private void missed(int partition, ActorId actor, IntervalSet counters, Now now, Outputs<PurgeNotice> out) {
         SequencedSet<NodeId> concerned =
                 new LinkedHashSet<>(cluster.replicasOf(partition).nodes());
@@ -250,7 +256,8 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         }
     }
 
-    /// A page for each tick. Partitions get their turn, although there may always be one that is due.
+    /// Requests at most one page per tick. The partitions take turns, so that a partition that is always due cannot
+    /// starve the others.
     private void scan(Now now, Outputs<PurgeNotice> out) {
         if (listing.isWaiting(now)) {
             return;
@@ -295,7 +302,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
                 nextSegment = MerkleTree.SEGMENTS;
             }
         } else {
-            // The index cannot be read, which scrub reports.
+            // The index cannot be read. Scrub reports this damage.
             nextSegment = MerkleTree.SEGMENTS;
             dead.endScan(0, now);
             dead.scanIn(0, now);

@@ -3,7 +3,7 @@ package io.murmur.leaderless.purge;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.machine.Message;
 
-/// What purging reports to its own node.
+/// The results that purging reports to its own node.
 public sealed interface PurgeNotice extends Message {
 
     /// All replicas of a partition have purged a key.

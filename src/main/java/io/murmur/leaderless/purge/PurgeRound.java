@@ -14,13 +14,14 @@ import io.murmur.machine.dialogue.Poll;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One deleted key on its way out, or some lost events.
+/// One attempt to purge a deleted key, or to declare a range of lost events void.
 ///
-/// Asking all who have a say to vouch -> Telling all replicas, when enough have vouched -> Purged, when all
-/// have done it. Either -> Given up: one of them does not hold it as it is here, or does not answer.
+/// The round has two phases. First it asks all voters to vote. Once enough have voted yes, it tells all replicas to
+/// execute the purge, and succeeds when all have done so. In either phase the round fails if a node does not reply,
+/// rejects the request, or holds other data than this node.
 final class PurgeRound {
 
-    /// Correlations of a round: one for each phase.
+    /// The number of correlation ids that a round uses: one for each phase.
     static final int PHASES = 2;
 
     private enum Phase {
@@ -40,10 +41,10 @@ final class PurgeRound {
     private @Nullable NodeId denier;
     private long incarnations;
 
-    /// A round that has not begun.
+    /// The parameters of a round.
     ///
-    /// @param voters who is asked: the replicas, and who may keep something for them
-    /// @param needed how many of them have to vouch
+    /// @param voters the nodes that vote: the replicas, and any node that may store data for them
+    /// @param needed the number of yes votes that are required
     record Plan(PurgeSubject subject, PartitionMap.ReplicaSet replicas, List<NodeId> voters, int needed) {}
 
     PurgeRound(Plan plan, PurgeSettings settings, long correlation) {
@@ -86,8 +87,9 @@ final class PurgeRound {
         }
     }
 
-    /// A data directory that lost data may have vouched before. Whoever it compared itself with since knows its
-    /// new incarnation, and whoever does not holds the delete that it will find there.
+    /// Handles a vote. All votes must report the same incarnations of the replicas, because a node may have voted
+    /// and then lost its data. Any replica with which that node has compared its data since then knows its new
+    /// incarnation. Any other replica still holds the delete, which the node will fetch from it.
     private void voted(NodeId from, ReplicaReply.PurgeVoted voted, Now now, Outputs<?> out) {
         incarnations = poll.agreed() == 0 ? voted.incarnations() : incarnations;
         boolean agree = incarnations == voted.incarnations() && incarnations != ClusterState.UNKNOWN;
@@ -124,7 +126,7 @@ final class PurgeRound {
         return phase == Phase.PURGED || phase == Phase.GIVEN_UP;
     }
 
-    /// Who said that it does not hold the delete; null if nobody did.
+    /// Returns the node that voted no or rejected a request, or null if there is none.
     @Nullable
     NodeId denier() {
         return denier;

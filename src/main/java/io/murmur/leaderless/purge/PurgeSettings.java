@@ -2,18 +2,19 @@ package io.murmur.leaderless.purge;
 
 import io.murmur.machine.Safeguards;
 
-/// Settings of purging.
+/// The settings of purging.
 ///
-/// @param waveMillis how long deleted keys of a partition are collected before they are purged together; by then every
-///     replica has the deletes, and exchanges that began before the last purge have ended
-/// @param waveKeysMax maximum number of keys purged together
-/// @param roundsMax maximum number of keys being purged, in all partitions together
-/// @param answerMillis timeout after which a request to a replica is repeated
-/// @param asksMax number of attempts
-/// @param scanAgainMillis time until the next scan of a partition if the last one found keys that could not be purged
-///     yet, or will expire
-/// @param everyMillis time until the next scan otherwise
-/// @param safeguards all of them, except in tests
+/// @param waveMillis how long the deleted keys of a partition are collected before they are purged together in one
+///     *wave*. By then every replica has the deletes, and the exchanges that began before the previous wave have
+///     ended
+/// @param waveKeysMax the maximum number of keys in one wave
+/// @param roundsMax the maximum number of keys that are being purged, in all partitions together
+/// @param answerMillis the timeout after which a request to a replica is retried
+/// @param asksMax the number of attempts
+/// @param scanAgainMillis the minimum time until the next scan of a partition, if the last scan found keys that could
+///     not be purged yet or that will expire
+/// @param everyMillis the time until the next scan in all other cases
+/// @param safeguards the enabled safety rules. Only tests disable any
 public record PurgeSettings(
         long waveMillis,
         int waveKeysMax,

@@ -5,7 +5,7 @@ import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.version.ActorId;
 
-/// What the replicas of a partition vote on before all of them do it.
+/// The action on which a [PurgeRound] votes, and which all replicas of the partition then execute.
 sealed interface PurgeSubject {
 
     int partition();
@@ -14,7 +14,7 @@ sealed interface PurgeSubject {
 
     ReplicaRequest order(Routing routing);
 
-    /// Purge a deleted key.
+    /// Purges a deleted key.
     record DeadKey(ListedKey key) implements PurgeSubject {
         @Override
         public int partition() {
@@ -32,7 +32,7 @@ sealed interface PurgeSubject {
         }
     }
 
-    /// Declare events void: their writer creates no more events, and no node has these.
+    /// Declares events void, because their writer creates no more events and no node has them.
     record LostEvents(int partition, ActorId actor, long from, long to) implements PurgeSubject {
         @Override
         public ReplicaRequest question(Routing routing) {

@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// The deleted keys of a partition that are to be purged, and when to scan for more. Only the first replica of a
-/// partition has one. Mutable, owned by one [PurgeMachine].
+/// The deleted keys of one partition that wait to be purged, and the time of the next scan for more. Only the first
+/// replica of a partition has an instance. Mutable, owned by one [PurgeMachine].
 ///
-/// A replica that comes back after an absence lacks recent deletes, and would vote against purging them. So until an
-/// exchange shows that it has caught up, only a single key is tried from time to time. Such a trial is needed because
-/// under constant writes two nodes may never be seen to hold the same data.
+/// A replica that returns after an absence lacks recent deletes, and would vote against purging them. Until an
+/// exchange shows that it has caught up, only a single key is therefore tried from time to time. These trials are
+/// needed because under constant writes, an exchange may never find two nodes equal.
 final class Tombstones {
 
-    /// If there are more keys, a later scan finds them.
+    /// The maximum number of waiting keys. A later scan finds any further keys.
     private static final int KEYS_MAX = 4_096;
 
     private static final int KEY_BYTES_MAX = 128 * 1024;
@@ -28,18 +28,20 @@ final class Tombstones {
     private int waitingBytes;
     private long waveNanos;
     private long scanNanos;
-    /// Where the next scan begins. The last one ended there, because no more keys could be stored.
+    /// The segment at which the next scan begins. The previous scan stopped there, because the list of waiting keys
+    /// was full.
     private int nextSegment;
 
     private int inFlight;
-    /// Whether a key of the current wave was purged. The following field holds the replicas that voted against others.
+    /// Whether any key of the current wave was purged.
     private boolean purgedAny;
+    /// The replicas that voted against a key of the current wave.
     private final TreeSet<NodeId> deniers = new TreeSet<>();
     /// Replicas that probably lack deletes.
     private final TreeSet<NodeId> behind = new TreeSet<>();
     private long trialNanos;
 
-    /// Starts without keys. A scan will find them.
+    /// Creates an empty list, and schedules the first scan for deleted keys.
     Tombstones(PurgeSettings settings, Now now) {
         this.settings = settings;
         this.scanNanos = now.nanosAfterMillis(settings.waveMillis());
@@ -59,7 +61,7 @@ final class Tombstones {
         }
     }
 
-    /// Whether no more keys can be stored at the moment.
+    /// Returns whether no more keys can be added at the moment.
     boolean isFull() {
         return waiting.size() >= KEYS_MAX || waitingBytes >= KEY_BYTES_MAX;
     }
@@ -68,7 +70,7 @@ final class Tombstones {
         return waiting.size() + inFlight;
     }
 
-    /// The keys to purge next; none while others of this partition are being purged.
+    /// Returns the next keys to purge. The list is empty while other keys of this partition are being purged.
     List<ListedKey> nextWave(int max, Now now) {
         if (waiting.isEmpty() || inFlight > 0 || !now.hasReached(waveNanos) || isHopeless(now)) {
             return List.of();
@@ -84,9 +86,9 @@ final class Tombstones {
         return wave;
     }
 
-    /// A key was purged, or purging it has failed.
+    /// Records that the purge of a key has succeeded or failed.
     ///
-    /// @param denier another replica that does not have the delete; null if there is none
+    /// @param denier another replica that does not have the delete, or null if there is none
     void ended(boolean isPurged, @Nullable NodeId denier, Now now) {
         inFlight--;
         purgedAny |= isPurged;
@@ -101,7 +103,8 @@ final class Tombstones {
         }
     }
 
-    /// A replica counts as behind only if no key of the wave was purged. A single key may just have been written to.
+    /// Evaluates a finished wave. A replica that voted no counts as behind only if no key of the wave was purged,
+    /// because a single key may just have been written again.
     private void judge(Now now) {
         if (purgedAny) {
             behind.clear();
@@ -112,13 +115,13 @@ final class Tombstones {
         deniers.clear();
     }
 
-    /// This replica is unreachable, or was a moment ago.
+    /// Marks a replica as behind, because it is unreachable or seems to lack deletes.
     void isBehind(NodeId replica, Now now) {
         behind.add(replica);
         trialNanos = now.nanosAfterMillis(settings.scanAgainMillis());
     }
 
-    /// This replica holds the same data as this node.
+    /// Records that `replica` holds the same data as this node.
     void hasCaughtUp(NodeId replica) {
         behind.remove(replica);
     }
@@ -133,7 +136,8 @@ final class Tombstones {
         scanNanos = Math.min(scanNanos, due);
     }
 
-    /// Schedules a scan for when a key has expired. A write that came late may have expired already.
+    /// Schedules a scan for the time at which a key expires. That time may be in the past if the write arrived
+    /// late.
     void scanAfter(long expiresAt, Now now) {
         if (expiresAt != Expiry.NEVER) {
             scanIn(expiresAt - now.wallMillis(), now);
@@ -145,9 +149,9 @@ final class Tombstones {
         return now.hasReached(scanNanos) && !isFull() && isOfUse;
     }
 
-    /// A scan begins.
+    /// Records the start of a scan.
     ///
-    /// @return the segment with which it begins
+    /// @return the segment at which the scan begins
     int beginScan(Now now) {
         scanNanos = now.nanosAfterMillis(settings.everyMillis());
         if (nextSegment > 0) {
@@ -156,9 +160,9 @@ final class Tombstones {
         return nextSegment;
     }
 
-    /// A scan ended.
+    /// Records the end of a scan.
     ///
-    /// @param segment where the next one must begin; 0 if this one was complete
+    /// @param segment the segment at which the next scan must begin, or 0 if this scan was complete
     void endScan(int segment, Now now) {
         nextSegment = segment;
         if (segment > 0) {

@@ -1,22 +1,22 @@
-/// Has deleted keys forgotten: at all replicas, when all replicas hold the same deletes.
+/// Purging: removes a deleted key from all replicas once all of them hold the same deletes. The entry point is
+/// [PurgeMachine].
 ///
-/// The first replica of a partition asks every replica, itself included, to vote for purging a deleted key. When all
-/// have, it tells all to purge it. Nothing is remembered of either: who was not told keeps the key, an exchange brings
-/// it back to the others, and all are asked again. What makes that safe is [io.murmur.leaderless.replica.PurgeRule].
+/// 1. A lane reports a deleted key, or a scan of the index finds it.
+/// 2. A little later, if all replicas are reachable, the partition's first replica sends `PurgeVote` to every
+///    replica, including itself.
+/// 3. If all vote yes, it sends `Purge` to all of them. Otherwise a later scan finds the key again.
 ///
-/// ```
-/// a key died (told by the lanes), or was found dead by a scan of the index
-///   -> a while later, if all replicas can be reached: PurgeVote to all -> all hold it -> Purge to all
-///                                                                    -> one does not -> a scan finds it again
-/// ```
+/// Neither votes nor decisions are stored. A replica that misses the `Purge` request keeps the key, anti-entropy
+/// copies the key back to the other replicas, and the vote is repeated. [io.murmur.leaderless.replica.PurgeRule]
+/// makes this safe.
 ///
-/// A writer that ended with its data directory may have left events that nobody has, and a key that names later ones
-/// would wait for them for ever. They are voted on in the same way: VoidVote to all who could have them, then
-/// FillVoid to all replicas (`src/docs/design-repair.md`, "A node that lost data").
+/// A writer that lost its data directory may have created events that no node has. A key with later events of that
+/// writer would wait for them forever. The nodes therefore vote on such events in the same way: `VoidVote` goes to
+/// all nodes that could have them, and then `FillVoid` goes to all replicas (`src/docs/design-repair.md`, "A node
+/// that lost data").
 ///
-/// Source: the conditions are those of Bauwens and Gonzalez Boix's "causal stability", without a membership of its
-/// own: the replicas of a partition are the partition map's. What is not here: who may vote, and what a replica
-/// refuses afterwards (`leaderless.replica`). Entry: [PurgeMachine].
+/// The conditions are those of "causal stability" by Bauwens and Gonzalez Boix, with the membership taken from the
+/// partition map. `leaderless.replica` decides how a replica votes, and which events it rejects after a purge.
 @NullMarked
 package io.murmur.leaderless.purge;
 

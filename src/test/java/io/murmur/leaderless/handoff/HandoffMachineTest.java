@@ -351,7 +351,7 @@ class HandoffMachineTest {
         pass(0);
         pass(SETTINGS.answerMillis());
         assertEquals(object(dot(SELF, 1)), at(D).row(KEY));
-        assertEquals(List.of(new HandoffNotice.Deferred(0, "too few replicas take it")), notices);
+        assertEquals(List.of(new HandoffNotice.Deferred(0, "too few replicas accept the data")), notices);
     }
 
     @Test

@@ -11,31 +11,32 @@ import org.jspecify.annotations.Nullable;
 /// Reads the rows of this node's table.
 public interface Holdings {
 
-    /// The object of a key; [StoredObject#ABSENT] if there is none, null if it is damaged.
+    /// Returns the object of a key. Returns [StoredObject#ABSENT] if there is none, and null if it is damaged.
     @Nullable
     StoredObject object(int partition, Key key);
 
-    /// How the object came to this node; null if that was not recorded.
+    /// Returns how the object reached this node, or null if that was not recorded.
     default @Nullable Provenance arrival(int partition, Key key) {
         return null;
     }
 
-    /// The keys of a segment with the digests of their objects. If part of the segment cannot be read, the rest of it.
+    /// Returns the keys of a segment with the digests of their objects. If part of the segment cannot be read,
+    /// returns only the readable part.
     HeldSegment segment(int partition, int segment);
 
-    /// The digest of a key's object according to the index; 0 if there is none, or it cannot be read.
+    /// Returns the digest of a key's object according to the index, or 0 if the index row is missing or unreadable.
     long digest(int partition, Key key);
 
     /// The keys of a segment.
     ///
-    /// @param next the next segment that contains a key, or an earlier one
+    /// @param next the segment at which to continue. No segment between this one and `next` contains a key
     /// @param isWhole whether the whole segment could be read
     record HeldSegment(List<HeldKey> keys, int next, boolean isWhole) {
         public HeldSegment {
             keys = List.copyOf(keys);
         }
 
-        /// The sum that the Merkle tree should have for these keys.
+        /// Returns the sum that the Merkle tree should have for these keys.
         public long sum() {
             long sum = 0;
             for (HeldKey key : keys) {
@@ -45,9 +46,9 @@ public interface Holdings {
         }
     }
 
-    /// A key.
+    /// A key as the index describes it.
     ///
-    /// @param digest of the whole object, according to the index
-    /// @param expiresAt wall milliseconds from which it has no visible value, as in [IndexRow]
+    /// @param digest the digest of the whole object
+    /// @param expiresAt the wall time in milliseconds from which the key has no visible value, as in [IndexRow]
     record HeldKey(Key key, long digest, long expiresAt) {}
 }

@@ -13,11 +13,14 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the rows of a partition and reports damage. Used for one answer.
+/// Builds one reply to [SyncRequest.Inspect]: it reads a page of a partition's rows and reports any damage.
 ///
-/// Rows may change while they are read. So an object is judged only if its index row was the same before and after.
+/// Rows may change while they are read. An object is therefore reported only if its index row was the same before and
+/// after the read.
+///
 /// The lane has compared the first segment with its Merkle tree between two batches. Further segments are compared
-/// with the tree as it was then. A mismatch there ends the page, so that the lane checks that segment next.
+/// with the tree as it was at that time. A mismatch in such a segment ends the page, so that the lane checks that
+/// segment for the next request.
 final class InspectionAnswer {
 
     private static final int FLAWS_MAX = 64;
@@ -83,7 +86,7 @@ final class InspectionAnswer {
         rows++;
         bytes += object == null ? 0 : object.encoded().length;
         Flaw.Kind kind = flawOf(object, held.digest());
-        // Otherwise the object has changed meanwhile, and the digest belongs to another version.
+        // If the digest has changed, the object was written in the meantime, and the mismatch is not damage.
         if (kind != null && holdings.digest(request.partition(), key) == held.digest()) {
             flaws.add(new Flaw(kind, MerkleTree.segmentOf(key.hash()), key));
         }

@@ -6,8 +6,8 @@ import io.murmur.leaderless.merkle.MerkleTree;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Converts nodes of Merkle trees to the 64-bit items of sketches: the position of the node, and as many bits of its
-/// digest as fit.
+/// Converts the nodes of Merkle trees to the 64-bit items that sketches contain. An item holds the position of the
+/// tree node, and as many bits of its digest as fit.
 ///
 /// ```
 /// partition  | 14 bits partition | 50 bits of clock, root and epoch |
@@ -15,8 +15,8 @@ import java.util.List;
 /// key        | 64 bits mixed from the key's hash and its object's digest |
 /// ```
 ///
-/// Two different nodes at the same position have the same item with a probability of 2^-50 or 2^-40. Such a difference
-/// is found after the next change of either.
+/// Two different tree nodes at the same position have the same item with a probability of 2^-50 or 2^-40. Such a
+/// difference is found after either of them changes again.
 public final class Items {
 
     private static final int PARTITION_SHIFT = 50;
@@ -24,15 +24,15 @@ public final class Items {
 
     private Items() {}
 
-    /// The item of a partition for [io.murmur.leaderless.antientropy.message.Scope.Shared].
+    /// Returns the item of a partition for [io.murmur.leaderless.antientropy.message.Scope.Shared].
     public static long ofPartition(int partition, long epoch, long clockDigest, long root) {
         long digest = MerkleTree.itemOf(MerkleTree.itemOf(clockDigest, root), epoch);
         return (long) partition << PARTITION_SHIFT | digest >>> (Long.SIZE - PARTITION_SHIFT);
     }
 
-    /// The item of a segment for [io.murmur.leaderless.antientropy.message.Scope.Segments].
+    /// Returns the item of a segment for [io.murmur.leaderless.antientropy.message.Scope.Segments].
     ///
-    /// @param sum not 0: empty segments have no items
+    /// @param sum the sum of the segment. It must not be 0, because empty segments have no items
     public static long ofSegment(int partition, int segment, long sum) {
         long digest = MerkleTree.itemOf(sum, segment);
         return (long) partition << PARTITION_SHIFT
@@ -40,17 +40,17 @@ public final class Items {
                 | digest >>> (Long.SIZE - SEGMENT_SHIFT);
     }
 
-    /// The partition of an item of a partition or segment.
+    /// Returns the partition of a partition item or a segment item.
     public static int partitionOf(long item) {
         return (int) (item >>> PARTITION_SHIFT);
     }
 
-    /// The segment of an item from [#ofSegment].
+    /// Returns the segment of an item from [#ofSegment].
     public static int segmentOf(long item) {
         return (int) (item >>> SEGMENT_SHIFT) & (MerkleTree.SEGMENTS - 1);
     }
 
-    /// The distinct segments of these items, sorted.
+    /// Returns the distinct segments of these items, sorted.
     public static List<Scope.Segment> segmentsOf(ItemList items) {
         List<Scope.Segment> segments = new ArrayList<>();
         // If both nodes have the segment, the difference contains two items for it, which are adjacent in this order.
@@ -63,7 +63,7 @@ public final class Items {
         return segments;
     }
 
-    /// A digest of a set of items, independent of their order.
+    /// Returns a digest of a set of items, which does not depend on their order.
     public static long sumOf(ItemList items) {
         long sum = 0;
         for (int i = 0; i < items.size(); i++) {

@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Answers surveys from the state of a lane. Stateless.
+/// Computes the result of a [Survey] from the state of a lane. Stateless.
 ///
-/// To be called only between two batches, when the state is durable and matches the table. Otherwise a clock could
-/// cover an event whose row does not exist yet, and other nodes would conclude that the event was superseded.
+/// It may be called only between two batches, when the state is durable and matches the table. Otherwise a clock
+/// could cover an event whose row does not exist yet, and other nodes would conclude that the event was superseded.
 public final class LaneSurveyor {
 
     /// Maximum number of ranges of events to look up in a survey.
@@ -33,9 +33,9 @@ public final class LaneSurveyor {
     @FunctionalInterface
     public interface DotTable {
 
-        /// The live events of `actor` with counters from `from` to `to`, both inclusive, sorted.
+        /// Returns the live events of `actor` with counters from `from` to `to`, both inclusive, sorted.
         ///
-        /// @param max maximum number of events
+        /// @param max the maximum number of events
         /// @return null if the index cannot be read
         @Nullable
         List<SurveyAnswer.LivingDot> living(int partition, ActorId actor, long from, long to, int max);
@@ -45,7 +45,7 @@ public final class LaneSurveyor {
     @FunctionalInterface
     public interface RowSums {
 
-        /// The sum that the tree should have for a segment; null if the index cannot be read.
+        /// Returns the sum that the tree should have for a segment, or null if the index cannot be read.
         @Nullable
         Long sumOf(int partition, int segment);
     }
@@ -56,7 +56,7 @@ public final class LaneSurveyor {
         this.rows = rows;
     }
 
-    /// Answers what an exchange asks of a lane, as it is between two batches.
+    /// Returns the result of `survey` for the current state of `lane`.
     ///
     /// @param cluster the current state of the cluster
     public SurveyAnswer answer(LaneState lane, Survey survey, ClusterState cluster) {
@@ -151,7 +151,7 @@ public final class LaneSurveyor {
         return new SurveyAnswer.OfMissing(replicas);
     }
 
-    /// The remaining budget of a survey: live events, and ranges to look up.
+    /// The number of live events and of range lookups that a survey may still use.
     private static final class Room {
         private int dots;
         private int looks = LOOKS_MAX;
@@ -199,7 +199,7 @@ public final class LaneSurveyor {
                 looked.equals(beyond));
     }
 
-    /// The index cannot be read any further.
+    /// Returns a partial result after a read of the index has failed.
     private static SurveyAnswer.Missing missingSoFar(
             ReplicaState replica, PartitionClock known, PartitionClock looked, List<SurveyAnswer.LivingDot> living) {
         boolean coversKnown = replica.clock().coversAll(known);

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Collects one page of events that a peer lacks. Used for one answer.
+/// Builds one reply to a `SendMissing` request: a page of the events that a peer lacks, with their objects.
 final class MissingAnswer {
 
     private final Holdings holdings;
@@ -65,10 +65,10 @@ final class MissingAnswer {
         }
     }
 
-    /// Adds an object if the page has room for it. The object may have changed since the lane answered. Then it
-    /// contains the event, or what superseded it.
+    /// Adds an object if it fits into the page. The object may have changed since the lane's survey. It then still
+    /// contains the event, or an event that superseded it.
     ///
-    /// @return false if there is no room
+    /// @return false if the page is full
     private boolean take(int partition, Key key, StoredObject object) {
         int size = object.encoded().length;
         if (!objects.isEmpty() && bytes + size > bytesMax) {

@@ -21,24 +21,26 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Answers requests of exchanges, whether from other nodes or from this one. Keeps no state between requests.
+/// Builds the reply to a [SyncRequest] from any node, including this one. It keeps no state between requests.
 ///
-/// An answer takes two steps: [#surveyFor] tells what to ask the lanes, and [#answer] creates the reply.
+/// A reply takes two steps. [#surveyFor] returns the query for the lanes, and [#answer] builds the reply from their
+/// result.
 public final class Responder {
 
-    /// Maximum number of live events to look up at a time. They are adjacent in the index, and a lane reads them while
-    /// clients wait for it.
+    /// The maximum number of live events to look up at a time. They are adjacent in the index, but clients wait
+    /// while the lane reads them.
     private static final int DOTS_MAX = 1_024;
 
     private static final int DOTS_MIN = 16;
 
-    /// Size of a small object. It limits the number of events to look up to about what fits the page.
+    /// The assumed size of a small object. It limits the number of events to look up to about the number that fits
+    /// into the page.
     private static final int OBJECT_BYTES = 128;
 
     /// Maximum length of a plain list of items. For longer ones a sketch must be requested.
     public static final int ITEMS_MAX = 16_384;
 
-    /// Number of index rows after which an answer ends, at the end of the current segment.
+    /// The number of index rows after which a reply ends, at the end of the current segment.
     private static final int ROWS_MAX = 1_000;
 
     private final boolean reportsUnread;
@@ -47,7 +49,7 @@ public final class Responder {
         this.reportsUnread = safeguards.has(Safeguard.UNREAD_IS_NOT_LOOKED_FOR);
     }
 
-    /// What to ask the lanes before answering; null if nothing.
+    /// Returns the survey that the lanes must answer before the reply can be built, or null if none is needed.
     ///
     /// @param cluster the current state of the cluster
     public @Nullable Survey surveyFor(SyncRequest request, ClusterState cluster) {
@@ -68,10 +70,10 @@ public final class Responder {
         };
     }
 
-    /// The answer to `request`.
+    /// Returns the reply to `request`.
     ///
-    /// @param finding the answer of the lanes; null if they were not asked
-    /// @param holdings the table at the time of the lanes' answer, or later
+    /// @param finding the result of the survey, or null if the request needed none
+    /// @param holdings the table at the time of the survey, or later
     public SyncReply answer(SyncRequest request, @Nullable SurveyAnswer finding, Holdings holdings) {
         long correlation = request.correlation();
         return switch (request) {
@@ -134,7 +136,8 @@ public final class Responder {
         return items;
     }
 
-    /// An incomplete list would look as if the missing keys did not exist here.
+    /// Lists the keys of `segments`. Declines if a segment cannot be read completely, because the missing keys
+    /// would look as if they did not exist on this node.
     private static SyncReply listedKeys(long correlation, List<Scope.Segment> segments, Holdings holdings) {
         List<ListedKey> listed = new ArrayList<>();
         for (Scope.Segment segment : segments) {

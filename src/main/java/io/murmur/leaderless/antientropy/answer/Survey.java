@@ -3,35 +3,35 @@ package io.murmur.leaderless.antientropy.answer;
 import io.murmur.leaderless.antientropy.message.ReplicaClock;
 import java.util.List;
 
-/// A question to the lanes, needed to answer a [io.murmur.leaderless.antientropy.message.SyncRequest]. Only lanes know
-/// clocks and Merkle trees, and the two must belong to the same moment.
+/// A query to the lanes, whose result is needed to reply to a [io.murmur.leaderless.antientropy.message.SyncRequest].
+/// Only the lanes have the clocks and Merkle trees, and both must be read at the same moment.
 public sealed interface Survey {
 
-    /// The partitions in question. Each lane answers for those it has.
+    /// Returns the partitions that the query is about. Each lane answers for the partitions that it owns.
     List<Integer> partitions();
 
-    /// Clock and root of each partition, as items.
+    /// Asks for the clock and Merkle root of each partition, as [Items].
     record OfPartitions(List<Integer> partitions) implements Survey {
         public OfPartitions {
             partitions = List.copyOf(partitions);
         }
     }
 
-    /// The segments of each partition, as items.
+    /// Asks for the segments of each partition, as [Items].
     record OfSegments(List<Integer> partitions) implements Survey {
         public OfSegments {
             partitions = List.copyOf(partitions);
         }
     }
 
-    /// The clock of each partition.
+    /// Asks for the clock of each partition.
     record OfClocks(List<Integer> partitions) implements Survey {
         public OfClocks {
             partitions = List.copyOf(partitions);
         }
     }
 
-    /// The segments of one partition as items, and whether one of them matches the table.
+    /// Asks for the segments of one partition as [Items], and whether `segment` matches the table.
     record OfInspection(int partition, int segment) implements Survey {
         @Override
         public List<Integer> partitions() {
@@ -39,7 +39,7 @@ public sealed interface Survey {
         }
     }
 
-    /// Live events that are not among the `known` ones; at most `dotsMax`.
+    /// Asks for at most `dotsMax` live events that the `known` clocks do not cover.
     record OfMissing(List<ReplicaClock> known, int dotsMax) implements Survey {
         public OfMissing {
             known = List.copyOf(known);

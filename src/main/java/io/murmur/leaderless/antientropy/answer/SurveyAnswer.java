@@ -26,9 +26,9 @@ public sealed interface SurveyAnswer {
     /// Whether a segment of a Merkle tree matches the table.
     enum Fit {
         FITS,
-        /// It does not.
+        /// The segment does not match the table.
         DIFFERS,
-        /// Unknown, because the index cannot be read.
+        /// The result is unknown, because the index cannot be read.
         UNREADABLE
     }
 
@@ -38,19 +38,20 @@ public sealed interface SurveyAnswer {
         }
     }
 
-    /// Events beyond the known ones, for each replica.
+    /// For each replica, the events that the requester does not know.
     record OfMissing(List<Missing> replicas) implements SurveyAnswer {
         public OfMissing {
             replicas = List.copyOf(replicas);
         }
     }
 
-    /// Live events of one replica beyond the known ones, sorted by dot.
+    /// The live events of one replica that the requester does not know, sorted by dot.
     ///
-    /// @param root of its Merkle tree
-    /// @param looked the dots beyond the known ones that were looked up; `living` contains the live ones
-    /// @param coversKnown whether its clock contains all known dots
-    /// @param all whether `looked` contains all other dots of its clock
+    /// @param root the root of the replica's Merkle tree
+    /// @param looked the dots that were looked up, all of them unknown to the requester. `living` contains the live
+    ///     ones
+    /// @param coversKnown whether the replica's clock contains all dots that the requester knows
+    /// @param all whether `looked` contains all other dots of the replica's clock
     record Missing(
             int partition, long root, List<LivingDot> living, PartitionClock looked, boolean coversKnown, boolean all) {
         public Missing {
@@ -58,7 +59,7 @@ public sealed interface SurveyAnswer {
         }
     }
 
-    /// A live event: it is a sibling in the object of `key`.
+    /// A live event, which is an event that is still a sibling in the object of `key`.
     record LivingDot(Dot dot, Key key) {}
 
     /// Combines the answers of two lanes.

@@ -3,16 +3,16 @@ package io.murmur.leaderless.antientropy.message;
 import io.murmur.machine.Key;
 import org.jspecify.annotations.Nullable;
 
-/// Damage in the rows of a replica.
+/// Damage that was found in the rows of a replica.
 ///
-/// @param segment of the partition's Merkle tree
-/// @param key whose row is damaged; null if the whole segment is
+/// @param segment the affected segment of the partition's Merkle tree
+/// @param key the key whose row is damaged, or null if the damage concerns the whole segment
 public record Flaw(Kind kind, int segment, @Nullable Key key) {
 
     public enum Kind {
         /// The object is missing, unreadable, or has a wrong checksum.
         OBJECT_UNREADABLE,
-        /// The object has another digest than its index row.
+        /// The digest of the object differs from the digest in its index row.
         OBJECT_UNLIKE_INDEX,
         /// The index row is unreadable.
         INDEX_UNREADABLE,

@@ -3,7 +3,8 @@ package io.murmur.leaderless.antientropy.message;
 import io.murmur.machine.NodeId;
 import java.util.List;
 
-/// What to compare: a level of the Merkle trees, restricted to the nodes that differ one level above.
+/// The part of the Merkle trees that two nodes compare. It is one level of the trees, restricted to the subtrees that
+/// differed one level above.
 public sealed interface Scope {
 
     /// Clock and root of each partition that the receiver shares with `peer`.

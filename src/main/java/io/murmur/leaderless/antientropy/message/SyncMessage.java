@@ -3,32 +3,32 @@ package io.murmur.leaderless.antientropy.message;
 import io.murmur.machine.Message;
 import java.util.List;
 
-/// Messages about what replicas hold.
+/// The messages with which nodes compare their replicas and fetch missing data.
 public sealed interface SyncMessage extends Message
         permits SyncMessage.Announced, SyncMessage.Unpushed, SyncMessage.Pulled, SyncRequest, SyncReply {
 
-    /// Chosen by the sender of a request, repeated in the reply.
+    /// Returns the correlation id. The sender of a request chooses it, and the reply contains the same id.
     long correlation();
 
-    /// A digest of everything that the sender holds in the partitions it shares with the receiver. There is no
-    /// reply. If the receiver holds something else, it may start an exchange.
+    /// A digest of all the sender's data in the partitions that it shares with the receiver. There is no reply. If
+    /// the receiver's own digest differs, the receiver may start an exchange.
     ///
-    /// @param sum of the items of [Scope.Shared]
-    /// @param applied number of dots that the sender has applied in these partitions; a node with fewer probably
-    ///     lacks some
+    /// @param sum the digest of the items of [Scope.Shared]
+    /// @param applied the number of dots that the sender has applied in these partitions. A node with a lower
+    ///     number probably lacks events
     record Announced(long correlation, long sum, long applied) implements SyncMessage {}
 
     /// The sender has asynchronous writes in these partitions that the receiver should fetch.
     ///
-    /// @param correlation numbers these messages for each receiver
+    /// @param correlation identifies this message, so that the receiver can confirm it with [Pulled]
     record Unpushed(long correlation, List<Integer> partitions) implements SyncMessage {
         public Unpushed {
             partitions = List.copyOf(partitions);
         }
     }
 
-    /// The sender has fetched the writes that an [Unpushed] message named.
+    /// The sender has fetched the writes that an [Unpushed] message announced.
     ///
-    /// @param correlation of that message
+    /// @param correlation the correlation id of that message
     record Pulled(long correlation) implements SyncMessage {}
 }

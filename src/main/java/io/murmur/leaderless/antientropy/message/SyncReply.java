@@ -26,10 +26,10 @@ public sealed interface SyncReply extends SyncMessage {
         }
     }
 
-    /// Live events with their objects, and the dots that were looked up. A dot that was looked up but is not in an
-    /// object was superseded by another event of the sender's clock, or is void.
+    /// Live events with their objects, and the dots that were looked up. If a dot was looked up but is in no
+    /// object, it is void or was superseded by another event in the sender's clock.
     ///
-    /// @param replicas in the order of the request; the last ones are missing if there was no room
+    /// @param replicas the results in the order of the request. The last ones are omitted if the page is full
     record MissingSent(long correlation, List<KeyedObject> objects, List<Looked> replicas) implements SyncReply {
         public MissingSent {
             objects = List.copyOf(objects);
@@ -37,17 +37,17 @@ public sealed interface SyncReply extends SyncMessage {
         }
     }
 
-    /// The dots looked up in one replica.
+    /// The dots that were looked up in one replica.
     ///
-    /// @param root of its Merkle tree
-    /// @param dots the dots that this reply covers, without those that the requester knew
-    /// @param complete whether these are all dots of the replica's clock
+    /// @param root the root of the replica's Merkle tree
+    /// @param dots the dots that this reply covers, excluding those that the requester knew
+    /// @param complete whether these are all remaining dots of the replica's clock
     /// @param coversKnown whether the replica's clock contains all dots that the requester knew
     record Looked(int partition, long root, PartitionClock dots, boolean complete, boolean coversKnown) {}
 
     /// The objects of the requested items.
     ///
-    /// @param complete whether these are all objects that exist
+    /// @param complete whether the reply contains all requested objects that exist
     record ObjectsSent(long correlation, List<KeyedObject> objects, boolean complete) implements SyncReply {
         public ObjectsSent {
             objects = List.copyOf(objects);
@@ -61,23 +61,23 @@ public sealed interface SyncReply extends SyncMessage {
         }
     }
 
-    /// Keys without a visible value, according to the index. Never sent to other nodes.
+    /// The keys that have no visible value, according to the index. This reply is never sent to other nodes.
     ///
-    /// @param nextSegment where to continue; the number of segments if this was all
-    /// @param nextEnd wall milliseconds at which the next of the listed segments' keys expires;
-    ///     [io.murmur.leaderless.value.Expiry#NEVER] if none does
+    /// @param nextSegment the segment at which to continue, or the number of segments if the partition is finished
+    /// @param nextEnd the wall time in milliseconds at which the next key in the listed segments expires, or
+    ///     [io.murmur.leaderless.value.Expiry#NEVER]
     record DeadListed(long correlation, int nextSegment, List<ListedKey> keys, long nextEnd) implements SyncReply {
         public DeadListed {
             keys = List.copyOf(keys);
         }
     }
 
-    /// The result of reading rows. If a segment does not match its Merkle tree, it comes first. It may just have been
-    /// written to, so the requester may ask for it again.
+    /// The result of checking a page of rows. Only the first segment of a page can be reported as not matching its
+    /// Merkle tree. The segment may just have been written to, so the requester may ask for it again.
     ///
-    /// @param nextSegment where to continue; the number of segments if this was all
-    /// @param rows number of rows read
-    /// @param bytes total size of their objects
+    /// @param nextSegment the segment at which to continue, or the number of segments if the partition is finished
+    /// @param rows the number of rows read
+    /// @param bytes the total size of their objects
     record Inspected(long correlation, int partition, int nextSegment, int rows, long bytes, List<Flaw> flaws)
             implements SyncReply {
         public Inspected {
@@ -85,15 +85,15 @@ public sealed interface SyncReply extends SyncMessage {
         }
     }
 
-    /// What a replica knows of a key.
+    /// A replica's state of a key.
     ///
-    /// @param object null if it cannot be read
-    /// @param clock of the replica, at the same moment or slightly before
+    /// @param object the object, or null if it cannot be read
+    /// @param clock the replica's clock at the same moment or slightly earlier
     record KeyShown(long correlation, @Nullable StoredObject object, ReplicaClock clock) implements SyncReply {}
 
-    /// The same, and how the object came to the replica.
+    /// A [KeyShown] reply, together with how the object reached the replica.
     ///
-    /// @param arrival null if not recorded
+    /// @param arrival how the object reached the replica, or null if that was not recorded
     record KeyExplained(KeyShown shown, @Nullable Provenance arrival) implements SyncReply {
         @Override
         public long correlation() {
@@ -101,6 +101,6 @@ public sealed interface SyncReply extends SyncMessage {
         }
     }
 
-    /// The request cannot be answered.
+    /// The receiver has rejected the request.
     record Declined(long correlation, Refusal reason) implements SyncReply {}
 }

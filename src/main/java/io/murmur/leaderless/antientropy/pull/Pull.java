@@ -10,8 +10,8 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import java.util.List;
 
-/// Fetches the asynchronous writes that one message of a peer named. It is an exchange with a single phase,
-/// [io.murmur.leaderless.antientropy.ClockCatchUp].
+/// Fetches the asynchronous writes that a peer has announced in one message. A pull is an exchange with the single
+/// phase [io.murmur.leaderless.antientropy.ClockCatchUp].
 final class Pull {
 
     private final ExchangePhase.Kit kit;
@@ -20,7 +20,7 @@ final class Pull {
     private final long number;
     private boolean failed;
 
-    /// @param number of the peer's message
+    /// @param number the correlation id of the peer's message
     Pull(ExchangePhase.Kit kit, List<Integer> partitions, long number) {
         this.kit = kit;
         this.partitions = partitions;
@@ -68,7 +68,7 @@ final class Pull {
         return failed || catchUp.isDone();
     }
 
-    /// Whether everything is stored here that the peer held when it sent the message.
+    /// Returns whether this node has stored all writes that the peer held when it sent the message.
     boolean hasFetchedAll() {
         return !failed && catchUp.isDone() && catchUp.caughtUp().containsAll(partitions);
     }

@@ -22,7 +22,7 @@ public sealed interface PullInput {
     /// Another replica has fetched this node's writes.
     record Confirmed(NodeId from, SyncMessage.Pulled pulled) implements PullInput {}
 
-    /// A node, this one included, answered a request.
+    /// A node, which may be this node, has replied to a request.
     record Answered(NodeId from, SyncReply reply) implements PullInput {}
 
     /// A replica of this node has stored or refused a fetched object.

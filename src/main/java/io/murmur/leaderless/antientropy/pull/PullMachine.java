@@ -20,11 +20,12 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// All that one node has others fetch, and fetches itself: tells each peer what was written here and not sent, and
-/// fetches what peers tell. At most one telling is open to each peer, and one pull from each.
+/// The state machine for asynchronous replication on one node. It notifies each peer of the writes that were not sent
+/// to it, and fetches the writes that peers announce. For each peer, at most one notification is unconfirmed and at
+/// most one [Pull] is running.
 ///
-/// Questions to this node are sent like those to others, to its own [NodeId], and so is what is to be stored.
-/// Not thread-safe.
+/// The machine reaches this node's own replicas by sending messages to its own [NodeId], both to query them and to
+/// store fetched data. Not thread-safe.
 public final class PullMachine implements ClusterMachine<PullInput, ExchangeNotice> {
 
     private final NodeId self;
@@ -37,15 +38,15 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
     private final TreeMap<NodeId, Pulling> pullings = new TreeMap<>();
     private List<NodeId> peers = List.of();
 
-    /// What is being fetched from one peer, and what is to be fetched next.
+    /// The running pull from one peer, and the peer's notification that waits to be pulled next.
     private static final class Pulling {
         private @Nullable Pull running;
         private SyncMessage.@Nullable Unpushed next;
     }
 
-    /// The pulls of a process that has just started.
+    /// Creates the machine when the process starts.
     ///
-    /// @param dialogues numbers those of this start of the process
+    /// @param dialogues provides the correlation ids for this start of the process
     public PullMachine(NodeId self, PullSettings settings, DialogueTable dialogues) {
         this.self = self;
         this.settings = settings;
@@ -74,7 +75,7 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
         }
     }
 
-    /// Peers come and go with the partition map.
+    /// Adds and removes peers after the partition map has changed.
     @SuppressWarnings("ReferenceEquality") // The list stays the same object while the map does not change.
     private void follow(List<NodeId> newest) {
         if (newest != peers) {
@@ -96,7 +97,7 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
         }
     }
 
-    /// A telling that came twice is about to be confirmed.
+    /// Returns whether `telling` is a duplicate of the notification that the running pull will confirm.
     private static boolean isRunning(Pulling pulling, SyncMessage.Unpushed telling) {
         return pulling.running != null && pulling.running.number() == telling.correlation();
     }
@@ -129,7 +130,7 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
         }
     }
 
-    /// Of one that failed the peer tells again.
+    /// Confirms a successful pull. A failed pull is not confirmed, so the peer resends its notification.
     private static void end(NodeId peer, Pull pull, Outputs<ExchangeNotice> out) {
         if (pull.hasFetchedAll()) {
             out.send(peer, new SyncMessage.Pulled(pull.number()));
@@ -144,9 +145,9 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
         }
     }
 
-    /// How long the first write that `peer` has not fetched has been here, as far as this node knows.
+    /// Returns the age of the oldest write that `peer` has not fetched, as far as this node knows.
     ///
-    /// @return nanoseconds; 0 if it has fetched all
+    /// @return the age in nanoseconds, or 0 if the peer has fetched all writes
     public long behindNanos(NodeId peer, Now now) {
         PullNotice notice = tellings.get(peer);
         return notice == null ? 0 : notice.behindNanos(now);

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// What one peer still has to fetch from this node, and since when.
+/// Tracks the partitions in which one peer still has to fetch writes from this node, and notifies the peer of them.
 ///
-/// Nothing open -> Open: something was written, and the peer is told. Open -> Open: time has passed, and it is told
-/// once more. Open -> Nothing open, or Open again with what was written meanwhile: it has fetched all it was told of.
+/// At most one notification is pending. It is resent until the peer confirms that it has fetched the writes. Writes
+/// that happen in the meantime are collected for the next notification.
 ///
 /// Mutable, owned by one [PullMachine].
 final class PullNotice {
@@ -64,9 +64,10 @@ final class PullNotice {
         }
     }
 
-    /// The peer has fetched what a telling said.
+    /// Handles the peer's confirmation of a notification, and sends the next notification if there are new writes.
     ///
-    /// @return nanoseconds since the first of it was written; negative if that telling is not open
+    /// @return the nanoseconds since the oldest confirmed write, or a negative number if that notification is not
+    ///     pending
     long confirmed(long confirmedNumber, Now now, Outputs<?> out) {
         if (open == null || confirmedNumber != open.correlation()) {
             return -1;
@@ -77,9 +78,9 @@ final class PullNotice {
         return lag;
     }
 
-    /// How long the first write that the peer has not fetched has been here, as far as this node knows.
+    /// Returns the age of the oldest write that the peer has not fetched, as far as this node knows.
     ///
-    /// @return nanoseconds; 0 if it has fetched all
+    /// @return the age in nanoseconds, or 0 if the peer has fetched all writes
     long behindNanos(Now now) {
         if (open != null) {
             return now.nanos() - toldSinceNanos;

@@ -2,14 +2,14 @@ package io.murmur.leaderless.antientropy.pull;
 
 import io.murmur.leaderless.antientropy.ExchangeSettings;
 
-/// Settings for fetching asynchronous writes.
+/// The settings for fetching asynchronous writes.
 ///
-/// @param tellAgainMillis timeout after which a notice to a peer is repeated
-/// @param catchUp settings of the exchange that fetches them; without waiting for writes on their way, as there are
-///     none
+/// @param tellAgainMillis the timeout after which a notification to a peer is resent
+/// @param catchUp the settings of the exchange that fetches the writes. It does not wait for writes in flight,
+///     because asynchronous writes are not pushed
 public record PullSettings(long tellAgainMillis, ExchangeSettings catchUp) {
 
-    /// The settings of exchanges, without their waiting time.
+    /// Creates the settings from those of anti-entropy, without the wait for writes in flight.
     public static PullSettings of(long tellAgainMillis, ExchangeSettings exchange) {
         return new PullSettings(tellAgainMillis, exchange.settlingFor(0));
     }

@@ -1,23 +1,27 @@
-/// Passive synchronisation: what was written on one replica and not sent to the others is fetched by them, by clocks.
+/// Asynchronous replication for `passive` namespaces. A write is stored on one replica and is not sent to the others.
+/// They fetch it, using their clocks to request only the missing events. The entry point is [PullMachine].
 ///
 /// ```
 /// writer                                    another replica
-///   written, durable, answered
-///   Unpushed(number, partitions) ---------->  own clocks of these partitions
-///          <------------------- SendMissing   what is beyond them
-///   MissingSent ---------------------------->  stored, and only then added to the clocks
+///   write is durable and acknowledged
+///   Unpushed(number, partitions) ---------->  reads its clocks of these partitions
+///          <------------------- SendMissing   requests the events beyond them
+///   MissingSent ---------------------------->  stores them, then adds them to its clocks
 ///          <-------------------- Pulled(number)
-///   next, if more was written meanwhile
+///   next Unpushed, if there are new writes
 /// ```
 ///
-/// One telling is open per peer, and the next holds all that was written until the last was fetched: nobody waits
-/// while little is written, and where much is, each round carries it all. A telling is repeated until it is confirmed;
-/// what a writer has forgotten to tell, because it stopped, exchanges find ([io.murmur.leaderless.antientropy]).
+/// At most one notification per peer is pending, and the next one covers all writes that happened in the meantime.
+/// Under low load a write is thus announced immediately, and under high load each round carries a large batch. A
+/// notification is resent until it is confirmed. If the writer stops before it has announced a write, anti-entropy
+/// finds the write ([io.murmur.leaderless.antientropy]).
 ///
-/// Source: `src/docs/design-replication.md`, "Asynchronous namespaces"; Petersen et al., "Flexible Update Propagation
-/// for Weakly Consistent Replication" (SOSP 1997), for pulling by clocks. Invariant: an event is added to a clock only
-/// when it is stored here ([io.murmur.leaderless.antientropy.ClockCatchUp]). Entry: [PullMachine]. What is not here:
-/// the write itself (`leaderless.operation`).
+/// Invariant: an event is added to a clock only when it is stored on this node
+/// ([io.murmur.leaderless.antientropy.ClockCatchUp]).
+///
+/// The design is in `src/docs/design-replication.md`, "Asynchronous namespaces". Pulling by clocks follows Petersen
+/// et al., "Flexible Update Propagation for Weakly Consistent Replication" (SOSP 1997). The write itself is in
+/// `leaderless.operation`.
 @NullMarked
 package io.murmur.leaderless.antientropy.pull;
 

@@ -18,11 +18,12 @@ import io.murmur.machine.dialogue.Poll;
 import io.murmur.machine.dialogue.Quorums;
 import java.util.List;
 
-/// One key whose rows are to be restored.
+/// Restores the rows of one key from the other replicas.
 ///
-/// Waiting -> Asking all other replicas at once -> Storing, when all have answered, or enough have and the time
-/// for the rest is over -> Restored. Asking -> Waiting: too few have answered. Storing -> Waiting: the lane
-/// does not take it, or not yet.
+/// An attempt asks all other replicas for their object at once (`ASKING`). It continues when all have replied, or
+/// when enough have replied and the rest have timed out. It then sends the merged object to the local lane
+/// (`STORING`). If too few replicas reply, or the lane does not accept the object, the key waits for the next attempt
+/// (`WAITING`).
 final class KeyRestore {
 
     private enum Phase {
@@ -74,14 +75,14 @@ final class KeyRestore {
         return phase == Phase.RESTORED;
     }
 
-    /// Whether a reply with this correlation is for it.
+    /// Returns whether a reply with this correlation id belongs to the pending request.
     boolean isAsked(long about) {
         return isUnderWay() && about == correlation;
     }
 
-    /// Begins a round.
+    /// Starts an attempt.
     ///
-    /// @param replicas of its partition, this node among them
+    /// @param replicas the replicas of the key's partition, including this node
     void begin(PartitionMap.ReplicaSet replicas, Now now, Outputs<?> out) {
         List<NodeId> others =
                 replicas.nodes().stream().filter(node -> !node.equals(self)).toList();
@@ -120,7 +121,8 @@ final class KeyRestore {
         storeWhenHeard(now, out);
     }
 
-    /// More than enough are waited for: only who has heard all others knows all of the row.
+    /// Stores the merged object once every replica has replied or timed out. It waits for more than the required
+    /// number, because only the replies of all replicas show everything that is left of the row.
     private void storeWhenHeard(Now now, Outputs<RestoreNotice> out) {
         if (poll.isOver() && poll.isEnough()) {
             boolean isAll = poll.isUnanimous() && now.hasReached(settledNanos);
@@ -132,7 +134,8 @@ final class KeyRestore {
         }
     }
 
-    /// Who lacks data elsewhere takes it in, and does not vouch for it.
+    /// Handles the lane's reply. `BOOTSTRAPPING` counts as success: a node that lacks other data stores the object,
+    /// but does not acknowledge it.
     private void stored(ReplicaReply reply, Now now, Outputs<RestoreNotice> out) {
         boolean isRefused = reply instanceof ReplicaReply.Refused(_, var reason) && reason != Refusal.BOOTSTRAPPING;
         if (isRefused || reply instanceof ReplicaReply.StaleEpoch) {

@@ -11,11 +11,11 @@ public sealed interface RestoreInput extends Message {
     /// A row is damaged. Reported each time it is read.
     record Damaged(int partition, Key key) implements RestoreInput {}
 
-    /// A replica answered. Answers to other requests are ignored.
+    /// A replica has replied. Replies to the requests of other machines are ignored.
     record Replied(NodeId from, ReplicaReply reply) implements RestoreInput {}
 
-    /// Time has passed.
+    /// A timer tick.
     ///
-    /// @param mayAct false while this node lacks data: then it fetches everything from other replicas anyway
+    /// @param mayAct false while this node lacks data, because it then fetches all data from other replicas anyway
     record Ticked(boolean mayAct) implements RestoreInput {}
 }

@@ -12,16 +12,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Restores the rows of one node that are not as they were written. Nothing of it has to survive: whoever meets such a
-/// row says so again. Not thread-safe.
+/// The state machine that restores the corrupt rows of one node, with one [KeyRestore] for each key. The state is not
+/// persistent, because a corrupt row is reported again whenever it is read. Not thread-safe.
 public final class RestoreMachine implements ClusterMachine<RestoreInput, RestoreNotice> {
 
     private final RestoreSettings settings;
     private final Correlations correlations;
-    /// In the order of their turns: those that have not had one first, in the order in which they were found.
+    /// The damaged keys in the order of their turns. A key is added at the end when it is found, and moves to the
+    /// end with each attempt.
     private final LinkedHashMap<Key, KeyRestore> keys = new LinkedHashMap<>();
 
-    /// Nothing is damaged yet.
+    /// Creates a machine that knows no damaged rows.
     public RestoreMachine(RestoreSettings settings, Correlations correlations) {
         this.settings = settings;
         this.correlations = correlations;
@@ -38,12 +39,13 @@ public final class RestoreMachine implements ClusterMachine<RestoreInput, Restor
         keys.values().removeIf(KeyRestore::isRestored);
     }
 
-    /// Keys that wait, or are being restored.
+    /// Returns the number of keys that are waiting or are being restored.
     public int waiting() {
         return keys.size();
     }
 
-    /// A key that nobody else holds stays as it is: to show nothing would be wrong.
+    /// Queues a damaged key. A key without other replicas stays damaged, because reporting it as missing would be
+    /// wrong.
     private void damaged(RestoreInput.Damaged row, ClusterState cluster, Now now) {
         boolean isHeldByOthers =
                 cluster.isReplica(row.partition()) && cluster.partitionMap().replicationFactor() > 1;
@@ -72,8 +74,8 @@ public final class RestoreMachine implements ClusterMachine<RestoreInput, Restor
         }
     }
 
-    /// Whoever begins is last in line from then on: those who wait for replicas that are away must not keep the others
-    /// from their turn.
+    /// Starts attempts for at most `most` keys, and moves these keys to the end of the queue. Otherwise keys that
+    /// wait for unreachable replicas would starve the other keys.
     private void begin(int most, ClusterState cluster, Now now, Outputs<?> out) {
         List<Map.Entry<Key, KeyRestore>> due = keys.entrySet().stream()
                 .filter(entry -> entry.getValue().isDue(now))

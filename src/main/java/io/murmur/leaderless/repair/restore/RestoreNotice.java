@@ -3,7 +3,7 @@ package io.murmur.leaderless.repair.restore;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 
-/// What the repair of rows reports to its own node.
+/// The results that the restoring of rows reports to its own node.
 public sealed interface RestoreNotice extends Message {
 
     /// The rows of a key are repaired.

@@ -6,7 +6,7 @@ import io.murmur.machine.Message;
 /// The inputs of [ScrubMachine].
 public sealed interface ScrubInput extends Message {
 
-    /// This node has answered. Answers to other requests are ignored.
+    /// This node has replied to a request. Replies to the requests of other machines are ignored.
     record Answered(SyncReply reply) implements ScrubInput {}
 
     /// Time has passed.

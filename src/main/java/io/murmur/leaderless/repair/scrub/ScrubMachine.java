@@ -14,11 +14,11 @@ import io.murmur.machine.Outputs;
 import io.murmur.machine.dialogue.Correlations;
 import java.util.List;
 
-/// Reads the partitions of one node, page by page, one partition after another for ever.
+/// The state machine for scrub. It reads the partitions of one node in an endless cycle, page by page. For each page
+/// it waits until the page is due, and then asks this node to read and check it.
 ///
-/// Waiting until the next page is due -> Asking this node to read it -> Waiting. Where it begins is drawn for
-/// each start, so that no partition is always the last of a node that is restarted often; nothing else has to
-/// survive.
+/// The first partition is chosen randomly at each start, so that a node that restarts often does not always miss the
+/// same partition. The state is not persistent.
 public final class ScrubMachine implements ClusterMachine<ScrubInput, ScrubNotice> {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -35,10 +35,10 @@ public final class ScrubMachine implements ClusterMachine<ScrubInput, ScrubNotic
     private long partitionBegunNanos;
     private long dueNanos;
 
-    /// A walk that has read nothing yet.
+    /// Creates the machine when the process starts.
     ///
-    /// @param cluster as it is known at the start; each input brings a newer one
-    /// @param seed draws where it begins
+    /// @param cluster the cluster state at the start. Each input brings a newer state
+    /// @param seed a random number that selects the first partition
     public ScrubMachine(ClusterState cluster, ScrubSettings settings, Correlations correlations, long seed) {
         this.self = cluster.self();
         this.partitions = cluster.partitions();
@@ -51,7 +51,8 @@ public final class ScrubMachine implements ClusterMachine<ScrubInput, ScrubNotic
     @Override
     public void on(ScrubInput input, ClusterState cluster, Now now, Outputs<ScrubNotice> out) {
         if (segment > 0 && !cluster.partitions().equals(partitions)) {
-            // The page that is being read may be of another partition than the next one.
+            // The partitions have changed, so the next page may belong to another partition. Start it from its first
+            // segment.
             segment = 0;
         }
         partitions = cluster.partitions();
@@ -94,7 +95,7 @@ public final class ScrubMachine implements ClusterMachine<ScrubInput, ScrubNotic
         if (reply instanceof SyncReply.Inspected page && page.nextSegment() > segment) {
             take(page, now, out);
         } else {
-            // Nothing of use was said, and this partition stays unread; the next may be better.
+            // The reply is unusable. Leave this partition unread, and continue with the next one.
             nextPartition(now);
         }
         tick(now, out);

@@ -3,7 +3,7 @@ package io.murmur.leaderless.repair.scrub;
 import io.murmur.leaderless.antientropy.message.Flaw;
 import io.murmur.machine.Message;
 
-/// What scrub reports to its own node.
+/// The results that scrub reports to its own node.
 public sealed interface ScrubNotice extends Message {
 
     /// Rows were read.
