@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// `backup --list`, `--verify` and `--prune` for a target with online backups.
+/// `backup list`, `--verify` and `--prune` for a target with online backups.
 public record ArchiveActions(Archive archive, PrintWriter out) {
 
     private static final double MEBI = 1 << 20;

@@ -83,7 +83,7 @@ public final class Main {
                 .addSubcommand(new TransactionsCommand(environment))
                 .addSubcommand(new ConfigCommand(environment))
                 .addSubcommand(new CertificatesCommand())
-                .addSubcommand(new BackupCommand(environment, isTerminal()))
+                .addSubcommand(BackupCommand.create(environment, isTerminal()))
                 .addSubcommand(new RestoreCommand(environment, isTerminal()))
                 .addSubcommand(new ExportCommand(environment, isTerminal()))
                 .addSubcommand(new ImportCommand(environment, isTerminal(), System.in))

@@ -69,14 +69,17 @@ final class MainTest {
         assertEquals(ExitCode.USAGE, run("backup", "--data", folder.toString()));
         assertEquals(ExitCode.USAGE, run("backup", "--data", folder.toString(), "--to", "s3://bucket/copy"));
         assertEquals(ExitCode.USAGE, run("backup", "--data", folder.toString(), "--to", "b", "--key-file", "key"));
+        assertEquals(ExitCode.USAGE, run("backup", "copy", folder.toString()));
+        assertEquals(ExitCode.USAGE, run("backup", "copy", folder.toString(), "s3://bucket/copy"));
         assertEquals(ExitCode.USAGE, run("backup", "--verify", "a", "--to", "b"));
-        assertTrue(err.toString().contains("Give --data and --to, or --verify alone."), err::toString);
+        assertTrue(err.toString().contains("Give one of the commands create, list,"), err::toString);
     }
 
     @Test
     void backupRefusesFolderThatIsNoDataDirectory(@TempDir Path folder) {
         String target = folder.resolve("copy").toString();
         assertEquals(ExitCode.REFUSED, run("backup", "--data", folder.toString(), "--to", target));
+        assertEquals(ExitCode.REFUSED, run("backup", "copy", folder.toString(), target));
         assertTrue(err.toString().contains("is not a data directory"), err::toString);
     }
 

@@ -120,7 +120,7 @@ final class OverlayTest {
                     .skip(1)
                     .map(word -> word.replace("$(POD_NAMESPACE)", "prod"))
                     .toArray(String[]::new);
-            var command = new CommandLine(new BackupCommand(Map.of(), false));
+            var command = BackupCommand.create(Map.of(), false);
             assertEquals(List.of(), command.parseArgs(arguments).unmatched());
         }
     }

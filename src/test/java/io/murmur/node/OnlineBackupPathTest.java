@@ -112,7 +112,7 @@ final class OnlineBackupPathTest {
     private void backUpThroughFailingNode(OperatedNodes nodes) throws Exception {
         Path target = folder.resolve("backups");
         var backup = CompletableFuture.supplyAsync(
-                () -> nodes.run(new BackupCommand(Map.of(), false), 3, "--max-rate 1 --to " + target));
+                () -> nodes.run(BackupCommand.create(Map.of(), false), 3, "--max-rate 1 --to " + target));
         Clients.await("the backup has begun", () -> backup.isDone() || Files.exists(target.resolve("chunks")));
         nodes.stop(3);
         backup.get().assertIs(0, "is complete");

@@ -212,7 +212,8 @@ final class OperatedNodes implements AutoCloseable {
     Ended run(Object command, int node, String line) {
         StringWriter printed = new StringWriter();
         PrintWriter writer = new PrintWriter(printed, true);
-        int exitCode = new CommandLine(command)
+        CommandLine parser = command instanceof CommandLine withSubcommands ? withSubcommands : new CommandLine(command);
+        int exitCode = parser
                 .setOut(writer)
                 .setErr(writer)
                 .setExecutionExceptionHandler(new ErrorMessages())

@@ -123,7 +123,7 @@ public final class Archive implements AutoCloseable {
             throw new IOException(location() + " has no complete backup");
         } else if (name != null && !names.contains(name)) {
             throw new IOException(
-                    location() + " has no backup named " + name + "; bin/murmur backup --list shows the names");
+                    location() + " has no backup named " + name + "; bin/murmur backup list shows the names");
         }
         return manifest(name == null ? names.getLast() : name);
     }

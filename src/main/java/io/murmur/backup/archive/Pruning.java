@@ -107,7 +107,7 @@ public final class Pruning {
         if (!missing.isEmpty()) {
             throw new DamagedFile(
                     store.locate(missing.iterator().next()),
-                    "is missing. Nothing was pruned; bin/murmur backup --verify shows which backups need it");
+                    "is missing. Nothing was pruned; bin/murmur backup verify shows which backups need it");
         }
         return unused;
     }

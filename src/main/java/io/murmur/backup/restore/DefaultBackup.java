@@ -38,7 +38,7 @@ public final class DefaultBackup {
                     newest.keys() == 0 ? "the newest backup is empty" : "the target has backups of several clusters";
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    reason + "; nothing was restored. Choose one from bin/murmur backup --list, such as:"
+                    reason + "; nothing was restored. Choose one from bin/murmur backup list, such as:"
                             + choice(newest) + choice(older));
         }
     }

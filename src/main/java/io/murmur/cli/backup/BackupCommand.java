@@ -1,64 +1,71 @@
 package io.murmur.cli.backup;
 
-import io.murmur.backup.OnlineBackup;
-import io.murmur.backup.archive.Archive;
 import io.murmur.backup.archive.ArchiveOpener;
-import io.murmur.backup.archive.Manifest;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.backup.export.ClusterReader;
-import io.murmur.backup.load.ProgressLine;
-import io.murmur.storage.Backup;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/// `murmur backup`: backs up a running cluster or copies the data directory of a stopped node, and manages backups.
+/// `murmur backup`: the parent of the subcommands that create and manage backups and copies.
+///
+/// A *backup* holds the keys of a running cluster. A *copy* holds the data directory of a stopped node.
+///
+/// Earlier releases had no subcommands and chose the action by options, such as `--to` or `--list`. This class accepts
+/// those options, so that existing scripts keep working. Both forms call [BackupActions].
 @Command(
         name = "backup",
+        customSynopsis = "murmur backup COMMAND [ARGUMENTS]",
         description = {
-            "Backs up a running cluster to a directory or an S3 bucket. Later backups to the same target upload only"
-                    + " what has changed. 'murmur restore' loads them into any cluster.",
-            "With --data, it copies the data directory of a stopped node instead. Such a copy lacks what was written"
-                    + " since: start a node from it with --accept-loss."
+            "Creates and manages backups of a running cluster, and copies of data directories.",
+            "'murmur restore' loads a backup into any cluster. A copy fits only the cluster that it was made from."
+        },
+        footer = {
+            "",
+            "'murmur backup COMMAND --help' lists the options of a command.",
+            "The options of earlier releases still work: --to, --list, --verify, --prune, and --data with --to."
         },
         mixinStandardHelpOptions = true)
 public final class BackupCommand implements Callable<Integer> {
 
-    private static final double MEBI = 1 << 20;
-
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Option(
-            names = "--data",
-            paramLabel = "DIR",
-            description = "The data directory: murmur.node.data of a stopped node.")
+    @Option(names = "--data", paramLabel = "DIR")
     private @Nullable Path data;
 
-    @Option(
-            names = "--to",
-            paramLabel = "TARGET",
-            description = "A directory or s3://BUCKET/PREFIX. With --data: a directory that is empty or absent.")
-    private @Nullable String target;
+    @Option(names = "--to", paramLabel = "TARGET")
+    private @Nullable String to;
 
-    @Option(
-            names = "--require-existing",
-            description = "With --to: fail instead of starting a new target, for example if its volume is not mounted.")
+    @Option(names = "--require-existing")
     private boolean requiresExisting;
 
-    @Mixin
-    private final ArchiveActionOptions actions = new ArchiveActionOptions();
+    @Option(names = "--list", paramLabel = "TARGET")
+    private @Nullable String list;
+
+    @Option(names = "--verify", paramLabel = "TARGET")
+    private @Nullable String verify;
+
+    @Option(names = "--backup", paramLabel = "NAME")
+    private @Nullable String name;
+
+    @Option(names = "--prune", paramLabel = "TARGET")
+    private @Nullable String prune;
+
+    @Option(names = "--keep", paramLabel = "N")
+    private @Nullable Integer keep;
 
     @Mixin
     private final ArchiveOptions archives;
@@ -68,91 +75,71 @@ public final class BackupCommand implements Callable<Integer> {
 
     private final boolean isTerminal;
 
-    /// @param environment the environment variables
-    public BackupCommand(Map<String, String> environment, boolean isTerminal) {
+    private BackupCommand(Map<String, String> environment, boolean isTerminal) {
+        this.archives = new ArchiveOptions(environment);
         this.source = new ReadOptions(environment);
         this.isTerminal = isTerminal;
-        this.archives = new ArchiveOptions(environment);
     }
 
+    /// Returns the command with all its subcommands.
+    ///
+    /// @param environment the environment variables
+    /// @param isTerminal whether the output is a terminal, on which the progress line can be redrawn
+    public static CommandLine create(Map<String, String> environment, boolean isTerminal) {
+        CommandLine command = new CommandLine(new BackupCommand(environment, isTerminal));
+        // The help shows only the subcommands, and each subcommand describes its own options.
+        command.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_OPTION_LIST);
+        // In `backup --verify copy`, the last word is the name of a directory, not the subcommand.
+        command.setAllowSubcommandsAsOptionParameters(true);
+        return command.addSubcommand(new CreateSubcommand(environment, isTerminal))
+                .addSubcommand(new ListSubcommand(environment))
+                .addSubcommand(new VerifySubcommand(environment))
+                .addSubcommand(new PruneSubcommand(environment))
+                .addSubcommand(new CopySubcommand());
+    }
+
+    /// Runs the action that the options select. Picocli calls this method only if no subcommand is given.
     @Override
     public Integer call() throws IOException, CommandFailed, InterruptedException {
-        if (actions.isOneAction() && data == null && target == null) {
-            Path existing = actions.copyToVerify();
-            if (existing != null) {
-                return tell(Backup.verify(existing), existing);
-            }
-            actions.run(archives.opener(), spec.commandLine().getOut());
-            return ExitCode.OK;
-        }
-        if (!actions.isGiven() && data == null && target != null) {
-            return backUpCluster(target);
-        }
-        if (actions.hasKeepWithoutPrune()) {
+        BackupActions actions = new BackupActions(spec.commandLine());
+        if (keep != null && prune == null) {
             throw new CommandFailed(
-                    ExitCode.USAGE, "--keep needs a command of its own: backup --prune TARGET --keep N");
+                    ExitCode.USAGE, "--keep needs a command of its own: backup prune TARGET --keep N");
+        } else if (Stream.of(to, list, verify, prune).filter(Objects::nonNull).count() != 1
+                || (name != null && verify == null)) {
+            throw usageError();
         }
-        // A copy is never encrypted or uploaded, so it must not accept the options for that.
-        boolean hasOthers = spec.commandLine().getParseResult().matchedOptions().size() > 2;
-        Path copy = target == null || hasOthers ? null : ArchiveOpener.directoryOf(target);
-        if (data != null && copy != null) {
-            return tell(Backup.copy(data, copy), copy);
+        if (data != null) {
+            actions.copy(data, copyDestination());
+        } else if (to != null) {
+            actions.create(source, archives.opener(), to, requiresExisting, isTerminal);
+        } else if (list != null) {
+            actions.list(archives.opener(), list);
+        } else if (verify != null) {
+            actions.verify(archives.opener(), verify, name);
+        } else if (prune != null && keep != null) {
+            actions.prune(archives.opener(), prune, keep);
+        } else {
+            throw usageError();
         }
-        throw new ParameterException(
-                spec.commandLine(),
-                "Give --data and --to, or --verify alone. For a running cluster, give --to without --data, --list"
-                        + " alone, or --prune and --keep. A copy with --data goes to a directory, and takes no other"
-                        + " option.");
+        return ExitCode.OK;
     }
 
-    private int backUpCluster(String to) throws IOException, CommandFailed, InterruptedException {
-        PrintWriter out = spec.commandLine().getOut();
-        ProgressLine progress = new ProgressLine(out, isTerminal);
-        ArchiveOpener opener = archives.opener();
-        try (ClusterReader cluster = source.open(progress);
-                Archive archive = requiresExisting ? opener.open(to) : opener.openOrCreate(to)) {
-            if (archive.isNew()) {
-                spec.commandLine()
-                        .getErr()
-                        .println("Started a new backup target in " + archive.location()
-                                + ". If you expected earlier backups there, check the path and the mount."
-                                + " Give scheduled backups --require-existing.");
-            }
-            Manifest backup = OnlineBackup.make(cluster, archive);
-            progress.clear();
-            out.printf(
-                    Locale.ROOT,
-                    "Backup %s in %s is complete: %d keys, %.1f MiB. Uploaded %.1f MiB.%n",
-                    backup.name(),
-                    archive.location(),
-                    backup.keys(),
-                    backup.bytes() / MEBI,
-                    backup.uploadedBytes() / MEBI);
-            cluster.warnings().forEach(out::println);
-            out.flush();
-            return ExitCode.OK;
-        } finally {
-            progress.clear();
+    /// Returns the directory that `--to` names. A copy is never encrypted or uploaded, so it accepts neither a bucket
+    /// nor any option besides `--data` and `--to`.
+    private Path copyDestination() throws CommandFailed {
+        boolean hasOtherOptions =
+                spec.commandLine().getParseResult().matchedOptions().size() > 2;
+        Path destination = to == null || hasOtherOptions ? null : ArchiveOpener.directoryOf(to);
+        if (destination == null) {
+            throw new ParameterException(
+                    spec.commandLine(), "--data needs a directory in --to, and takes no other option.");
         }
+        return destination;
     }
 
-    private int tell(Backup.Outcome outcome, Path where) throws CommandFailed {
-        return switch (outcome) {
-            case Backup.Outcome.Whole(Backup.Summary summary) -> {
-                spec.commandLine().getOut().println(sentence(summary, where));
-                yield ExitCode.OK;
-            }
-            case Backup.Outcome.Refused(String sentence) -> throw new CommandFailed(ExitCode.REFUSED, sentence);
-        };
-    }
-
-    private static String sentence(Backup.Summary summary, Path where) {
-        return String.format(
-                Locale.ROOT,
-                "%s is a complete copy of node %s: %d files, %.1f MiB",
-                where.toAbsolutePath().normalize(),
-                summary.node(),
-                summary.files(),
-                summary.bytes() / MEBI);
+    private ParameterException usageError() {
+        return new ParameterException(
+                spec.commandLine(), "Give one of the commands create, list, verify, prune and copy.");
     }
 }

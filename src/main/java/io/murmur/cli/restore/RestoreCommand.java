@@ -50,7 +50,7 @@ public final class RestoreCommand implements Callable<Integer> {
             description = "A directory or s3://BUCKET/PREFIX with online backups.")
     private String target = "";
 
-    @Option(names = "--backup", paramLabel = "NAME", description = "A name from backup --list. Default: the newest.")
+    @Option(names = "--backup", paramLabel = "NAME", description = "A name from backup list. Default: the newest.")
     private @Nullable String name;
 
     @Mixin

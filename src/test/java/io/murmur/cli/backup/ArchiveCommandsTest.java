@@ -23,21 +23,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/// `backup --list`, `--verify` and `--prune`.
+/// Tests `backup list`, `backup verify` and `backup prune`, and the options that stand for these commands.
 final class ArchiveCommandsTest {
 
     @TempDir
     Path directory;
 
     private String backup(int exitCode, String action, String... more) {
+        return run(
+                exitCode,
+                Stream.concat(Stream.of(action, directory.toString()), Stream.of(more))
+                        .toArray(String[]::new));
+    }
+
+    private static String run(int exitCode, String... arguments) {
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output, true);
-        CommandLine command = new CommandLine(new BackupCommand(Map.of(), false))
+        CommandLine command = BackupCommand.create(Map.of(), false)
                 .setExecutionExceptionHandler(new ErrorMessages())
                 .setOut(writer)
                 .setErr(writer);
-        String[] arguments = Stream.concat(Stream.of(action, directory.toString()), Stream.of(more))
-                .toArray(String[]::new);
         assertEquals(exitCode, command.execute(arguments), output::toString);
         return output.toString();
     }
@@ -59,6 +64,30 @@ final class ArchiveCommandsTest {
         assertTrue(backup(ExitCode.REFUSED, "--verify").contains("is missing"));
         Files.writeString(directory.resolve(Archive.manifestFile(second.name())), "MURMUR");
         assertTrue(backup(ExitCode.REFUSED, "--list").contains("is truncated"));
+    }
+
+    @Test
+    void subcommandsDoTheSameAsOptions() throws IOException {
+        Archive archive = Archive.open(new DirectoryStore(directory), null, true);
+        Manifest first = Backups.write(archive, Backups.keys(7, 10), 1);
+        Backups.write(archive, Backups.keys(8, 10), 1);
+        assertEquals(backup(ExitCode.OK, "--list"), backup(ExitCode.OK, "list"));
+        assertEquals(backup(ExitCode.OK, "--verify"), backup(ExitCode.OK, "verify"));
+        String onlyFirst = backup(ExitCode.OK, "verify", "--backup", first.name());
+        assertEquals(1, onlyFirst.lines().count());
+        backup(ExitCode.USAGE, "prune");
+        assertTrue(backup(ExitCode.OK, "prune", "--keep", "1").contains("Deleted " + first.name()));
+    }
+
+    @Test
+    void rejectsAnOptionBeforeTheSubcommand() {
+        String output = run(ExitCode.USAGE, "--key-file", "key", "list", directory.toString());
+        assertTrue(output.contains("Options must follow the command list"), output);
+    }
+
+    @Test
+    void acceptsADirectoryThatIsNamedLikeASubcommand() {
+        assertTrue(run(ExitCode.REFUSED, "--verify", "copy").contains("does not exist"));
     }
 
     @Test

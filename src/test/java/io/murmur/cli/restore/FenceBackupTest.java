@@ -94,8 +94,8 @@ final class FenceBackupTest {
         client.require(0, "KV.LOCK", "paxos:lock", "me", 1000);
         client.require(0, "DEL", "paxos:lock");
         backUp(source);
-        run(new BackupCommand(Map.of(), false), "--prune", archive(), "--keep", "1");
-        assertSays("intact: 9 keys", run(new BackupCommand(Map.of(), false), "--verify", archive()));
+        run(BackupCommand.create(Map.of(), false), "--prune", archive(), "--keep", "1");
+        assertSays("intact: 9 keys", run(BackupCommand.create(Map.of(), false), "--verify", archive()));
     }
 
     private static long removeFence(TargetSession client, int database, String key) throws Exception {
@@ -108,21 +108,21 @@ final class FenceBackupTest {
 
     /// Returns the file that names the format of the target.
     private String backUp(TargetNode node) throws IOException {
-        run(new BackupCommand(Map.of(), false), "--to", archive(), "--address", node.address());
+        run(BackupCommand.create(Map.of(), false), "create", archive(), "--address", node.address());
         return Files.readString(Path.of(archive(), "murmur-backups"));
     }
 
     private String restore(TargetNode node, String... options) {
         return run(
-                new RestoreCommand(Map.of(), false),
+                new CommandLine(new RestoreCommand(Map.of(), false)),
                 Stream.concat(Stream.of("--from", archive(), "--address", node.address()), Stream.of(options))
                         .toArray(String[]::new));
     }
 
-    private static String run(Object command, String... arguments) {
+    private static String run(CommandLine command, String... arguments) {
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output, true);
-        assertEquals(0, new CommandLine(command).setOut(writer).setErr(writer).execute(arguments), output::toString);
+        assertEquals(0, command.setOut(writer).setErr(writer).execute(arguments), output::toString);
         return output.toString();
     }
 

@@ -1,0 +1,129 @@
+package io.murmur.cli.backup;
+
+import io.murmur.backup.ArchiveActions;
+import io.murmur.backup.OnlineBackup;
+import io.murmur.backup.archive.Archive;
+import io.murmur.backup.archive.ArchiveOpener;
+import io.murmur.backup.archive.Manifest;
+import io.murmur.backup.export.ClusterReader;
+import io.murmur.backup.load.ProgressLine;
+import io.murmur.storage.Backup;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+
+/// Runs the actions of `murmur backup` and prints their results. An action reports failure by throwing an exception.
+///
+/// @param command the command whose output streams are used
+record BackupActions(CommandLine command) {
+
+    private static final double BYTES_PER_MIB = 1 << 20;
+
+    /// Returns the actions for a subcommand of `murmur backup`.
+    ///
+    /// @throws ParameterException if an option precedes the subcommand. Picocli passes such an option to the parent,
+    ///     so `backup --key-file KEY create TARGET` would otherwise write an unencrypted backup.
+    static BackupActions forSubcommand(CommandSpec subcommand) {
+        ParseResult parent = subcommand.parent().commandLine().getParseResult();
+        if (!parent.matchedOptions().isEmpty()) {
+            throw new ParameterException(
+                    subcommand.commandLine(),
+                    "Options must follow the command " + subcommand.name() + ", but "
+                            + parent.matchedOptions().getFirst().longestName() + " precedes it.");
+        }
+        return new BackupActions(subcommand.commandLine());
+    }
+
+    /// Backs up a running cluster to `target`.
+    ///
+    /// @param requiresExisting whether to fail instead of starting a new target
+    /// @param isTerminal whether the output is a terminal, on which the progress line can be redrawn
+    void create(ReadOptions source, ArchiveOpener opener, String target, boolean requiresExisting, boolean isTerminal)
+            throws IOException, CommandFailed, InterruptedException {
+        PrintWriter out = command.getOut();
+        ProgressLine progress = new ProgressLine(out, isTerminal);
+        try (ClusterReader cluster = source.open(progress);
+                Archive archive = requiresExisting ? opener.open(target) : opener.openOrCreate(target)) {
+            if (archive.isNew()) {
+                command.getErr()
+                        .println("Started a new backup target in " + archive.location()
+                                + ". If you expected earlier backups there, check the path and the mount."
+                                + " Give scheduled backups --require-existing.");
+            }
+            Manifest backup = OnlineBackup.make(cluster, archive);
+            progress.clear();
+            out.printf(
+                    Locale.ROOT,
+                    "Backup %s in %s is complete: %d keys, %.1f MiB. Uploaded %.1f MiB.%n",
+                    backup.name(),
+                    archive.location(),
+                    backup.keys(),
+                    backup.bytes() / BYTES_PER_MIB,
+                    backup.uploadedBytes() / BYTES_PER_MIB);
+            cluster.warnings().forEach(out::println);
+            out.flush();
+        } finally {
+            progress.clear();
+        }
+    }
+
+    void list(ArchiveOpener opener, String target) throws IOException, CommandFailed {
+        try (Archive archive = opener.open(target)) {
+            new ArchiveActions(archive, command.getOut()).list();
+        }
+    }
+
+    /// Verifies the backups in `target`. If `target` is a directory without backups, verifies it as a copy.
+    ///
+    /// @param name the only backup to verify; null for all backups
+    void verify(ArchiveOpener opener, String target, @Nullable String name) throws IOException, CommandFailed {
+        Path directory = name == null ? ArchiveOpener.directoryOf(target) : null;
+        if (directory != null && !Archive.isIn(directory)) {
+            report(Backup.verify(directory), directory);
+            return;
+        }
+        try (Archive archive = opener.open(target)) {
+            new ArchiveActions(archive, command.getOut()).verify(name);
+        }
+    }
+
+    /// Deletes all but the newest `keep` backups of each cluster.
+    void prune(ArchiveOpener opener, String target, int keep) throws IOException, CommandFailed {
+        if (keep < 1) {
+            throw new CommandFailed(ExitCode.USAGE, "--keep must be at least 1");
+        }
+        try (Archive archive = opener.open(target)) {
+            new ArchiveActions(archive, command.getOut()).prune(keep);
+        }
+    }
+
+    /// Copies the data directory of a stopped node, and verifies the copy.
+    void copy(Path dataDirectory, Path destination) throws IOException, CommandFailed {
+        report(Backup.copy(dataDirectory, destination), destination);
+    }
+
+    private void report(Backup.Outcome outcome, Path copy) throws CommandFailed {
+        switch (outcome) {
+            case Backup.Outcome.Whole(Backup.Summary summary) -> command.getOut().println(describe(summary, copy));
+            case Backup.Outcome.Refused(String message) -> throw new CommandFailed(ExitCode.REFUSED, message);
+        }
+    }
+
+    private static String describe(Backup.Summary summary, Path copy) {
+        return String.format(
+                Locale.ROOT,
+                "%s is a complete copy of node %s: %d files, %.1f MiB",
+                copy.toAbsolutePath().normalize(),
+                summary.node(),
+                summary.files(),
+                summary.bytes() / BYTES_PER_MIB);
+    }
+}

@@ -1,0 +1,48 @@
+package io.murmur.cli.backup;
+
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// `murmur backup prune`: deletes old backups and the files that only they need.
+@Command(
+        name = "prune",
+        description = "Deletes old backups from a target.",
+        mixinStandardHelpOptions = true)
+final class PruneSubcommand implements Callable<Integer> {
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(paramLabel = "TARGET", description = "A directory or s3://BUCKET/PREFIX.")
+    private String target = "";
+
+    @Option(
+            names = "--keep",
+            required = true,
+            paramLabel = "N",
+            description = "Keep the newest N backups of each cluster.")
+    private int keep;
+
+    @Mixin
+    private final ArchiveOptions archives;
+
+    /// @param environment the environment variables
+    PruneSubcommand(Map<String, String> environment) {
+        this.archives = new ArchiveOptions(environment);
+    }
+
+    @Override
+    public Integer call() throws IOException, CommandFailed {
+        BackupActions.forSubcommand(spec).prune(archives.opener(), target, keep);
+        return ExitCode.OK;
+    }
+}
