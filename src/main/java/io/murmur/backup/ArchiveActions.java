@@ -18,11 +18,15 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// `backup list`, `--verify` and `--prune` for a target with online backups.
+/// Lists, verifies and prunes the backups in an [Archive], and prints the results. The `murmur backup` subcommands
+/// `list`, `verify` and `prune` call this class.
 public record ArchiveActions(Archive archive, PrintWriter out) {
 
     private static final double MEBI = 1 << 20;
 
+    /// Prints a table of all complete backups.
+    ///
+    /// @throws CommandFailed after printing the table, if a manifest is damaged
     public void list() throws IOException, CommandFailed {
         TextTable table = new TextTable();
         table.row(List.of("NAME", "STARTED", "CLUSTER", "KEYS", "SIZE", "UPLOADED", "NAMESPACES"));
@@ -56,7 +60,10 @@ public record ArchiveActions(Archive archive, PrintWriter out) {
                         .collect(Collectors.joining(",")));
     }
 
-    /// @param name null for all backups
+    /// Reads backups back, newest first, and prints whether each is intact.
+    ///
+    /// @param name the only backup to verify; null for all backups
+    /// @throws CommandFailed if a backup is damaged, or if the archive has no backup
     public void verify(@Nullable String name) throws IOException, CommandFailed {
         List<String> names = name == null ? archive.names() : List.of(name);
         if (names.isEmpty()) {
@@ -83,6 +90,7 @@ public record ArchiveActions(Archive archive, PrintWriter out) {
         }
     }
 
+    /// Deletes all but the newest `keep` backups of each cluster, and prints how much space was freed.
     public void prune(int keep) throws IOException {
         Pruning.Result result = archive.prune(keep);
         result.deleted().forEach(name -> out.println("Deleted " + name));

@@ -15,7 +15,10 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Writes the keys of a running cluster to a backup. Not thread-safe.
+/// Backs up a running cluster. [#make] reads the cluster with a [ClusterReader] and writes the data to an [Archive].
+///
+/// Each instance passes either the keys or the fences from the reader to the [BackupWriter]. A fence is the highest
+/// fencing token that a key has seen. Not thread-safe.
 public final class OnlineBackup implements KeySink {
 
     private final BackupWriter writer;
@@ -27,12 +30,12 @@ public final class OnlineBackup implements KeySink {
         this.takesFences = takesFences;
     }
 
-    /// Makes a complete backup, and tells the nodes about it.
+    /// Makes a complete backup, and notifies the nodes so that they can report the age of the last backup.
     public static Manifest make(ClusterReader cluster, Archive archive)
             throws IOException, CommandFailed, InterruptedException {
         try (BackupWriter writer = archive.begin(cluster.layout().clusterId())) {
             Instant startedAt = Instant.now();
-            // First what is quick, so that a missing permission shows at once.
+            // Users and scripts are quick to read. Reading them first reveals a missing permission at once.
             List<String> users = cluster.users();
             List<String> scripts = cluster.scripts();
             cluster.read(new OnlineBackup(writer, false), new OnlineBackup(writer, true));
@@ -53,7 +56,7 @@ public final class OnlineBackup implements KeySink {
     @Override
     public void mark() {}
 
-    /// A part that begins again replaces the earlier one by itself.
+    /// Does nothing. When a part is started again, the [BackupWriter] discards the earlier attempt.
     @Override
     public void rewind() {}
 

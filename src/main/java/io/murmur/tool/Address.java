@@ -10,28 +10,29 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The host and port of an HTTP server.
+/// The host and port of a server, such as the HTTP server of a node or a Redis port.
 ///
 /// @param host a name, an IPv4 address, or an IPv6 address in brackets
 public record Address(String host, int port) {
 
-    /// The last part of the message when no node was found.
+    /// The advice that ends the error message when no node was found.
     public static final String ADVICE =
             "give the HTTP server of a node with --address HOST:PORT; its port is murmur.ports.http, 7380 by default";
 
-    /// Describes the default addresses in the help of options.
+    /// The description of the default addresses, for the help text of options.
     public static final String DEFAULTS =
             " Default: the node of --config, else murmur dev at 127.0.0.1:7101 to 7103, else a node of this machine at"
                     + " port 7380.";
 
-    /// The nodes of `murmur dev`. They are asked first if no address is given.
+    /// The HTTP addresses of the nodes of `murmur dev`. Commands try them first if no address is given.
     public static final List<Address> OF_DEV =
             List.of(new Address("127.0.0.1", 7101), new Address("127.0.0.1", 7102), new Address("127.0.0.1", 7103));
 
     private static final int PORT_OF_NODES = 7380;
     private static final int PORT_MAX = 65_535;
 
-    /// Where a node of this machine listens with the default port: on loopback or any other address of the machine.
+    /// Returns the addresses at which a node on this machine may listen with the default port: loopback, and every
+    /// other IPv4 address of the machine.
     public static List<Address> ofLocalNode() {
         List<Address> addresses = new ArrayList<>();
         addresses.add(new Address("127.0.0.1", PORT_OF_NODES));
@@ -41,14 +42,14 @@ public record Address(String host, int port) {
                     .filter(address -> address instanceof Inet4Address && !address.isLoopbackAddress())
                     .forEach(address -> addresses.add(new Address(address.getHostAddress(), PORT_OF_NODES)));
         } catch (SocketException unreadable) {
-            // Only loopback remains.
+            // The interfaces cannot be listed, so only the loopback address is returned.
         }
         return addresses;
     }
 
-    /// Reads `host:port`.
+    /// Parses `host:port`.
     ///
-    /// @throws IllegalArgumentException when the text has another form
+    /// @throws IllegalArgumentException if the text has another form
     public static Address parse(String text) {
         try {
             URI uri = new URI("http://" + text);
@@ -57,14 +58,15 @@ public record Address(String host, int port) {
                 return new Address(uri.getHost(), uri.getPort());
             }
         } catch (URISyntaxException _) {
-            // Refused below, like every other invalid address.
+            // The code below rejects the text, like every other invalid address.
         }
         throw new IllegalArgumentException("\"" + text
                 + "\" is no address of an HTTP server; it must be host:port with a port from 1 to 65535, such as"
                 + " 127.0.0.1:7101");
     }
 
-    /// The HTTP address that other nodes report for a member; null if there is none or it is invalid.
+    /// Returns the HTTP address that a node's status lists for a member, or null if the address is missing or
+    /// invalid.
     public static @Nullable Address ofMember(NodeStatus.Member member) {
         try {
             return member.httpDoor().isEmpty() ? null : parse(member.httpDoor());

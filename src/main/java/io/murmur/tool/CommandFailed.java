@@ -1,6 +1,7 @@
 package io.murmur.tool;
 
-/// A command has failed for an expected reason. Only the message is shown.
+/// Thrown when a command fails for an expected reason. The command line prints the message without a stack trace, and
+/// exits with the given code.
 public final class CommandFailed extends Exception {
 
     private static final long serialVersionUID = 1;
@@ -9,8 +10,8 @@ public final class CommandFailed extends Exception {
 
     /// Creates the exception.
     ///
-    /// @param exitCode one of [ExitCode]
-    /// @param sentence what happened and what to do
+    /// @param exitCode one of the constants in [ExitCode]
+    /// @param sentence a message that says what happened and what to do
     public CommandFailed(int exitCode, String sentence) {
         super(sentence);
         this.exitCode = exitCode;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.UncheckedIOException;
 
-/// Writes documents as indented JSON.
+/// Formats the `--json` output of commands as indented JSON. Fields that are null are omitted.
 public final class Json {
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
@@ -18,7 +18,7 @@ public final class Json {
 
     private Json() {}
 
-    /// Converts a record to a document that ends with a line break.
+    /// Returns a record as a JSON document that ends with a line break.
     public static String of(Record document) {
         try {
             return MAPPER.writeValueAsString(document) + "\n";

@@ -16,11 +16,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// An HTTP client for one node.
+/// The HTTP client with which commands talk to one node. It converts failures into [CommandFailed] with advice for
+/// the user.
 public final class NodeClient implements AutoCloseable {
 
-    /// For connecting, which to the JDK includes the TLS handshake, and for the first answer. A busy machine needs
-    /// seconds for the TLS of a program that has just started.
+    /// The timeout for connecting and for the first response. The JDK counts the TLS handshake as part of
+    /// connecting. On a busy machine, the first handshake of a newly started JVM takes seconds.
     private static final Duration FINDING = Duration.ofSeconds(10);
     private static final long BYTES_MAX = 64L << 20;
     private static final int OK = 200;
@@ -41,10 +42,10 @@ public final class NodeClient implements AutoCloseable {
         this.status = status;
     }
 
-    /// Connects to the first node that answers.
+    /// Connects to the first of the addresses at which a node responds.
     ///
-    /// @param timeout for each answer
-    /// @throws CommandFailed when none does, with the result of each attempt
+    /// @param timeout the timeout for each later request
+    /// @throws CommandFailed if no node responds. The message gives the result of each attempt.
     public static NodeClient find(NodeHttp http, List<Address> addresses, Duration timeout)
             throws CommandFailed, InterruptedException {
         HttpClient client = http.client(FINDING);
@@ -68,7 +69,7 @@ public final class NodeClient implements AutoCloseable {
             }
         }
         client.close();
-        // Some reasons end with the same advice.
+        // Some reasons already end with this advice. Print it only once.
         String advice = "; " + Address.ADVICE;
         throw new CommandFailed(ExitCode.FAILURE, String.join(", ", silent).replace(advice, "") + advice);
     }
@@ -82,40 +83,41 @@ public final class NodeClient implements AutoCloseable {
         return address;
     }
 
+    /// Returns the status that the node reported when this client connected.
     public NodeStatus status() {
         return status;
     }
 
-    /// How long to wait for each answer.
+    /// Returns the timeout for each request.
     public Duration timeout() {
         return timeout;
     }
 
-    /// The same user and encryption for the Redis ports.
+    /// Returns this client's credentials and TLS settings, for connecting to the Redis ports.
     public RedisLogin redisLogin() {
         return http.redisLogin();
     }
 
-    /// The response of the node at `path`.
+    /// Sends a GET request, and returns the body of the response.
     ///
-    /// @throws CommandFailed with the reason when there is no response, or an error
+    /// @throws CommandFailed if the node does not respond, or responds with an error
     public byte[] get(String path) throws CommandFailed, InterruptedException {
         return answer(http.request(address, path));
     }
 
-    /// Parses a response.
+    /// A parser for the body of a response.
     @FunctionalInterface
     public interface AnswerReader<T> {
 
-        /// Parses a response.
+        /// Parses the body of a response.
         ///
-        /// @throws IOException when it is malformed
+        /// @throws IOException if the body is malformed
         T read(byte[] answer) throws IOException;
     }
 
-    /// The response of the node at `path`, parsed by `reader`.
+    /// Sends a GET request, and parses the response with `reader`.
     ///
-    /// @throws CommandFailed with the reason when there is no response, an error, or a malformed response
+    /// @throws CommandFailed if the node does not respond, or the response is an error or malformed
     public <T> T get(String path, AnswerReader<T> reader) throws CommandFailed, InterruptedException {
         try {
             return reader.read(get(path));
@@ -124,16 +126,16 @@ public final class NodeClient implements AutoCloseable {
         }
     }
 
-    /// Sends a request that changes something, and returns the response.
+    /// Sends a POST request without a body, and returns the body of the response.
     ///
-    /// @throws CommandFailed with the reason when there is no response, or an error
+    /// @throws CommandFailed if the node does not respond, or responds with an error
     public byte[] post(String path) throws CommandFailed, InterruptedException {
         return answer(http.request(address, path).POST(BodyPublishers.noBody()));
     }
 
-    /// The same, parsed by `reader`.
+    /// Sends a POST request without a body, and parses the response with `reader`.
     ///
-    /// @throws CommandFailed with the reason when there is no response, an error, or a malformed response
+    /// @throws CommandFailed if the node does not respond, or the response is an error or malformed
     public <T> T post(String path, AnswerReader<T> reader) throws CommandFailed, InterruptedException {
         try {
             return reader.read(post(path));
@@ -157,7 +159,7 @@ public final class NodeClient implements AutoCloseable {
     private static CommandFailed refused(NodeHttp http, Address address, HttpResponse<byte[]> response) {
         String said = new String(response.body(), StandardCharsets.UTF_8).strip();
         if (response.statusCode() == CONFLICT) {
-            // The cluster has refused, whichever node was asked.
+            // The cluster as a whole has rejected the request, so the message does not name the node.
             return new CommandFailed(ExitCode.FAILURE, said);
         }
         String advice = said.contains("--user") || said.contains("only from the machine")
@@ -170,7 +172,7 @@ public final class NodeClient implements AutoCloseable {
                 ExitCode.FAILURE, (address + " answers HTTP " + response.statusCode() + ": " + said + advice).strip());
     }
 
-    /// The error for a missing or malformed response.
+    /// Returns the error for a missing or malformed response.
     private CommandFailed unanswered(IOException failed) {
         return new CommandFailed(
                 ExitCode.FAILURE,

@@ -15,13 +15,14 @@ import java.util.Objects;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/// How commands talk to the HTTP servers of nodes: encrypted or not, and as which user.
+/// The TLS settings and credentials with which commands connect to the HTTP servers of nodes. This class builds
+/// clients and requests, and explains connection and login failures.
 public final class NodeHttp {
 
     static final int UNAUTHORIZED = 401;
     static final int FORBIDDEN = 403;
 
-    /// A part of what the JDK says when a server answers without encryption.
+    /// A phrase in the JDK's error message when the server responds without TLS.
     private static final String NO_TLS = "SSL message";
 
     private final @Nullable Certificates certificates;
@@ -36,9 +37,9 @@ public final class NodeHttp {
         this.redisLogin = new RedisLogin(certificates == null ? null : certificates.context(), user, password);
     }
 
-    /// Without a user.
+    /// Returns settings that send no credentials.
     ///
-    /// @param certificates null for plain connections
+    /// @param certificates the certificates for TLS; null for unencrypted connections
     public static NodeHttp anonymous(@Nullable Certificates certificates) {
         return new NodeHttp(certificates, null, null);
     }
@@ -47,7 +48,7 @@ public final class NodeHttp {
         return new NodeHttp(certificates, user, password);
     }
 
-    /// The same user and encryption for the Redis ports.
+    /// Returns the same credentials and TLS settings, for connecting to the Redis ports.
     RedisLogin redisLogin() {
         return redisLogin;
     }
@@ -69,7 +70,7 @@ public final class NodeHttp {
         return authorization == null ? request : request.header("Authorization", authorization);
     }
 
-    /// Why a node that was reached did not answer, and what to do.
+    /// Explains why a request failed after the connection was established, and what the user can do.
     public String reason(Throwable failure) {
         if (certificates == null && causeOf(failure, EOFException.class) != null) {
             return "it ends plain connections; if it speaks TLS, add --authorities FILE";
@@ -93,7 +94,7 @@ public final class NodeHttp {
         return failure == null || kind.isInstance(failure) ? kind.cast(failure) : causeOf(failure.getCause(), kind);
     }
 
-    /// What to do when a node answers with this HTTP status, as a sentence; empty if that is unknown.
+    /// Returns a sentence that advises the user about this HTTP status, or an empty string if there is no advice.
     public String advice(int status) {
         return switch (status) {
             case UNAUTHORIZED ->

@@ -9,10 +9,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
-/// Runs tasks that block, each on a virtual thread.
+/// Runs blocking tasks in parallel, each on its own virtual thread.
 public final class Parallel {
 
-    /// A task for each element of a list.
+    /// A task that is run once for each element of a list.
     @FunctionalInterface
     public interface Task<T, R> {
         R run(T element) throws IOException, InterruptedException;
@@ -20,7 +20,8 @@ public final class Parallel {
 
     private Parallel() {}
 
-    /// Returns the results in the order of the elements. If this thread is interrupted, so are the tasks.
+    /// Runs the task for all elements in parallel, and returns the results in the order of the elements.
+    /// Interrupting the calling thread also interrupts the tasks.
     public static <T, R> List<R> map(List<T> elements, Task<T, R> task) throws IOException, InterruptedException {
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         try {
@@ -42,7 +43,7 @@ public final class Parallel {
         return map(IntStream.range(0, count).boxed().toList(), task);
     }
 
-    /// Waits for a task, and throws what it has thrown.
+    /// Waits for a task and returns its result. If the task failed, throws an exception that wraps the failure.
     public static <R> R resultOf(Future<R> task) throws IOException, InterruptedException {
         try {
             return task.get();

@@ -3,7 +3,7 @@ package io.murmur.tool;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/// Lets the current thread wait for a point in time.
+/// Blocks the current thread for a duration or until a deadline.
 public final class Pause {
 
     private Pause() {}

@@ -7,17 +7,17 @@ import java.net.ServerSocket;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Checks in advance whether a port can be bound.
+/// Checks whether a TCP port is free, before a node is started on it.
 public final class PortProbe {
 
     private PortProbe() {}
 
-    /// Why the port cannot be bound; null if it can.
+    /// Returns the reason why the port cannot be bound, or null if it can be bound.
     ///
     /// @param host an address of this machine
     public static @Nullable String obstacle(String host, int port) {
         try (ServerSocket socket = new ServerSocket()) {
-            // Like nodes do: ignore remaining connections of a node that has just stopped.
+            // Nodes set this option too. It ignores the lingering connections of a node that has just stopped.
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(InetAddress.getByName(host), port));
             return null;

@@ -3,7 +3,7 @@ package io.murmur.tool;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A table that is printed as text, with two spaces between its columns.
+/// Formats rows as a text table with left-aligned columns, separated by two spaces.
 public final class TextTable {
 
     private static final String GAP = "  ";
@@ -14,7 +14,7 @@ public final class TextTable {
         rows.add(List.copyOf(cells));
     }
 
-    /// The rows, one per line.
+    /// Returns the table as text, with one line for each row.
     public String text() {
         StringBuilder text = new StringBuilder();
         for (List<String> row : rows) {

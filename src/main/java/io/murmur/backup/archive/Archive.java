@@ -17,7 +17,8 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The backups in one target.
+/// The collection of backups in one target, which is a directory or an S3 bucket. This class lists, reads, starts and
+/// prunes backups. Commands obtain it from [ArchiveOpener].
 public final class Archive implements AutoCloseable {
 
     private static final String MANIFESTS = "backups/";
@@ -25,7 +26,7 @@ public final class Archive implements AutoCloseable {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    /// How many manifests a new backup searches for one of its cluster.
+    /// The maximum number of manifests that a new backup reads to find the previous backup of its cluster.
     private static final int SEARCHED_MAX = 32;
 
     private static final Duration PRUNE_WAIT_MAX = Lease.LIFETIME.multipliedBy(2);
@@ -40,15 +41,18 @@ public final class Archive implements AutoCloseable {
         this.files = new SealedFiles(store, key);
     }
 
-    /// @param create whether an empty store becomes an archive
+    /// Opens the archive in a store.
+    ///
+    /// @param key the encryption key; null if the archive is not encrypted
+    /// @param create whether to create an archive if the store is empty
     public static Archive open(Store store, @Nullable ArchiveKey key, boolean create) throws IOException {
         Archive archive = new Archive(store, key);
         if (!Descriptor.check(store, key)) {
             if (!archive.names().isEmpty()) {
                 throw new DamagedFile(
                         store.locate(Descriptor.NAME),
-                        "is missing; make a backup to a new target, with the same key if any, and copy its file of"
-                                + " this name");
+                        "is missing. To replace it, make a backup to a new target with the same key, if any,"
+                        + " and copy the file of the same name from there");
             } else if (!create) {
                 throw new IOException(store.locate("") + " holds no online backups: it has no file " + Descriptor.NAME);
             } else if (!store.isEmpty()) {
@@ -61,27 +65,28 @@ public final class Archive implements AutoCloseable {
         return archive;
     }
 
-    /// Whether a directory is an archive, or what is left of one.
+    /// Returns whether a directory contains an archive, even one that has lost its descriptor file.
     public static boolean isIn(Path directory) {
         return Files.exists(directory.resolve(Descriptor.NAME)) || Files.exists(directory.resolve(SealedFiles.CHUNKS));
     }
 
-    /// Whether the target was empty or missing until it was opened.
+    /// Returns whether [#open] created this archive, because the target was empty or missing.
     public boolean isNew() {
         return isNew;
     }
 
-    /// See [Store#keepsDeletedFiles].
+    /// Returns whether the target keeps old versions of deleted files. See [Store#keepsDeletedFiles].
     public boolean keepsDeletedFiles() {
         return store.keepsDeletedFiles();
     }
 
-    /// The target, for messages.
+    /// Returns the path or URL of the target, for use in messages.
     public String location() {
         return store.locate("");
     }
 
-    /// Begins a backup, after a running prune has ended. Until the writer is closed, a prune deletes no chunks.
+    /// Starts a backup. If a prune is running, this method first waits for it to end. No prune deletes chunks until
+    /// the returned writer is closed.
     public BackupWriter begin(String clusterId) throws IOException {
         Lease lease = new Lease(store, Lease.BACKUP);
         try {
@@ -109,14 +114,14 @@ public final class Archive implements AutoCloseable {
         }
     }
 
-    /// The names of the complete backups, oldest first.
+    /// Returns the names of the complete backups, oldest first.
     public List<String> names() throws IOException {
         List<String> names = new ArrayList<>();
         store.list(MANIFESTS, file -> names.add(file.name().substring(MANIFESTS.length())));
         return names.stream().filter(NAME.asMatchPredicate()).sorted().toList();
     }
 
-    /// The backup with this name, or the newest one for null.
+    /// Returns the backup with the given name, or the newest backup if `name` is null.
     public Manifest find(@Nullable String name) throws IOException {
         List<String> names = names();
         if (names.isEmpty()) {
@@ -128,7 +133,7 @@ public final class Archive implements AutoCloseable {
         return manifest(name == null ? names.getLast() : name);
     }
 
-    /// Reads the manifest of one of the [#names].
+    /// Reads the manifest of a backup whose name came from [#names].
     public Manifest manifest(String name) throws IOException {
         Manifest manifest = ManifestFormat.read(files, manifestFile(name));
         if (!manifest.name().equals(name)) {
@@ -137,7 +142,7 @@ public final class Archive implements AutoCloseable {
         return manifest;
     }
 
-    /// Reads the keys of one namespace of a backup.
+    /// Returns a reader for the keys of one namespace of a backup.
     public KeyReader read(Manifest manifest, String namespace) {
         return reader(
                 manifest,
@@ -169,7 +174,7 @@ public final class Archive implements AutoCloseable {
         }
     }
 
-    /// The newest backup of a cluster that has an intact manifest.
+    /// Returns the newest backup of a cluster whose manifest is intact, or null if none is found.
     @Nullable
     Manifest newestOf(String clusterId) throws IOException {
         for (String name : names().reversed().stream().limit(SEARCHED_MAX).toList()) {
@@ -185,8 +190,9 @@ public final class Archive implements AutoCloseable {
         return null;
     }
 
-    /// The start time with a random suffix. If the clock is behind the newest backup, the time is one second after
-    /// that.
+    /// Returns the name for a new backup: its start time and a random suffix. Names must sort in the order of
+    /// creation, so the time in the name is at least one second after that of the newest backup, even if the clock
+    /// is behind.
     String nameFor(Instant startedAt) throws IOException {
         Instant time = startedAt;
         List<String> names = names();

@@ -21,7 +21,8 @@ import javax.crypto.spec.HKDFParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/// The key of an encrypted archive. Separate keys for contents and for names are derived from it with HKDF.
+/// The encryption key of an archive. HKDF derives two keys from the user's secret: one encrypts the contents of files
+/// with AES-GCM, and the other computes the names of chunks with HMAC.
 final class ArchiveKey {
 
     private static final int SECRET_BYTES_MIN = 32;
@@ -41,7 +42,7 @@ final class ArchiveKey {
         this.check = HexFormat.of().formatHex(derive(secret, "check"));
     }
 
-    /// Reads a key file. Line breaks at its end do not count, since editors add and remove them.
+    /// Reads a key file. Trailing line breaks are ignored, because editors add and remove them.
     static ArchiveKey read(Path file) throws IOException {
         if (Files.isDirectory(file)) {
             throw new IOException("the key file " + file + " is a directory");
@@ -62,7 +63,8 @@ final class ArchiveKey {
         return new ArchiveKey(Arrays.copyOf(secret, length));
     }
 
-    /// A key of ASCII text is the same in every encoding, with any line ends and surrounding spaces.
+    /// Normalizes a key that consists of ASCII text, so that the encoding of the file, its line endings and
+    /// surrounding spaces do not matter. Returns any other key unchanged.
     private static byte[] normalized(byte[] stored) {
         return Stream.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16BE, StandardCharsets.UTF_16LE)
                 .map(charset -> ByteOrderMark.removeAll(new String(stored, charset))
@@ -84,19 +86,21 @@ final class ArchiveKey {
         }
     }
 
-    /// A public value that tells a wrong key from a damaged file.
+    /// Returns a value that identifies the key without revealing it. The archive stores this value to distinguish a
+    /// wrong key from a damaged file.
     String check() {
         return check;
     }
 
-    /// A hash that only the owner of the key can compute, so that a name does not confirm a guess of the content.
+    /// Returns the keyed hash that names a chunk. With an unkeyed hash, an attacker could use the name to confirm a
+    /// guess of the content.
     byte[] hash(byte[] content) throws GeneralSecurityException {
         Mac mac = Mac.getInstance("HmacSHA256");
         mac.init(names);
         return mac.doFinal(content);
     }
 
-    /// Encrypts the content of a file. The name is authenticated too, so files cannot be swapped.
+    /// Encrypts the content of a file. The file name is authenticated too, so swapped files fail to decrypt.
     byte[] encrypt(String name, byte[] plain) {
         byte[] nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
@@ -109,7 +113,8 @@ final class ArchiveKey {
         }
     }
 
-    /// Null if the bytes were not encrypted with this key for this name.
+    /// Decrypts the content of a file. Returns null if the bytes were not encrypted with this key and this file
+    /// name.
     byte @Nullable [] decrypt(String name, byte[] sealed) {
         if (sealed.length < NONCE_BYTES + TAG_BYTES) {
             return null;

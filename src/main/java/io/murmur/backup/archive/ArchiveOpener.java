@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// Opens the [Archive] in a backup target, which the user names as a directory or as `s3://BUCKET/PREFIX`.
 public final class ArchiveOpener {
 
-    /// Also `user@host:path`.
+    /// Matches a URL or a remote path of the form `user@host:path`. Neither may be mistaken for a local directory.
     private static final Pattern URL = Pattern.compile("[A-Za-z][A-Za-z0-9+]*:/.*|[^/@]+@[^/:]+:.*");
 
     private final ArchiveSettings settings;
@@ -35,7 +35,9 @@ public final class ArchiveOpener {
         this.environment = Map.copyOf(environment);
     }
 
-    /// The directory that a target names; null if it names a bucket.
+    /// Returns the directory that a target names, or null if the target names a bucket.
+    ///
+    /// @throws CommandFailed if the target is neither a directory nor a bucket
     public static @Nullable Path directoryOf(String target) throws CommandFailed {
         if (target.startsWith(S3Location.SCHEME)) {
             return null;
@@ -50,14 +52,15 @@ public final class ArchiveOpener {
         }
     }
 
-    /// Opens a target that has backups.
+    /// Opens a target that already contains an archive.
     ///
     /// @param target a directory or `s3://bucket/prefix`
     public Archive open(String target) throws IOException, CommandFailed {
         return open(target, false);
     }
 
-    /// Opens a target that has backups or is empty. A directory is created; a bucket must exist.
+    /// Opens a target, and creates an archive in it if it is empty. A missing directory is created, but a bucket
+    /// must exist.
     public Archive openOrCreate(String target) throws IOException, CommandFailed {
         return open(target, true);
     }
@@ -112,7 +115,8 @@ public final class ArchiveOpener {
         return new S3Store(location, chosenRegion, credentials, tls, S3Store.Retries.DEFAULT);
     }
 
-    /// The value of an option, or else of the first variable that is set.
+    /// Returns the value of the option if it is given, and otherwise the first of the environment variables that is
+    /// set.
     private Optional<String> setting(@Nullable String option, String... variables) {
         return Optional.ofNullable(option)
                 .or(() -> Stream.of(variables)

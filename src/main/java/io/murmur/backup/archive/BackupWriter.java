@@ -14,20 +14,26 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Writes one backup: first its parts, one at a time, and then the manifest. Not thread-safe.
+/// Writes one backup: first its parts, one at a time, and then the manifest. A part holds the keys of one partition
+/// of a namespace. Not thread-safe.
 ///
-/// Each part is compared with the same part of the cluster's previous backup. The keys that are written so far are
-/// noted in the target from time to time, and a backup that follows an interrupted one compares with those instead.
+/// Backups are incremental. Each part is compared with the same part of the cluster's previous backup, and only the
+/// differences are uploaded.
+///
+/// The writer periodically saves its progress in the target. If the backup is interrupted, the next backup compares
+/// with the saved progress, and so reuses the data that was already uploaded.
 public final class BackupWriter implements AutoCloseable {
 
-    /// The manifest of what an interrupted backup had written.
+    /// The name of the file that holds the saved progress, in the format of a manifest.
     static final String UNFINISHED = "unfinished";
 
     private static final Duration NOTE_INTERVAL = Duration.ofSeconds(10);
 
-    /// Each backup writes one in so many parts in full. That limits the layers without making any backup large.
+    /// A backup rewrites one out of this many parts in full. Taking turns limits the number of layers without
+    /// making any single backup large.
     private static final int REWRITE_CYCLE = 16;
 
+    /// A part with at most this many layers skips its turn in the [#REWRITE_CYCLE].
     private static final int LAYERS_ALWAYS_KEPT = 2;
 
     private record Place(String namespace, int partition) {}
@@ -68,7 +74,7 @@ public final class BackupWriter implements AutoCloseable {
         }
     }
 
-    /// The keys of one partition of a namespace.
+    /// Writes the keys of one partition of a namespace.
     public final class Part {
 
         private final Place place;
@@ -79,10 +85,11 @@ public final class BackupWriter implements AutoCloseable {
             this.writer = new PartWriter(files, uploads, layersBelow(place));
         }
 
-        /// Adds a key that is greater than all before it.
+        /// Adds a key. Keys must be added in strictly ascending order.
         public void add(DumpedKey key) throws IOException {
             checkOpen();
-            // After a failure the layer can end within an entry, so it must not be noted.
+            // If the next call fails, the layer may end in the middle of an entry. Clearing `open` keeps such a layer
+            // out of the saved progress.
             open = null;
             writer.add(key);
             open = this;
@@ -103,7 +110,7 @@ public final class BackupWriter implements AutoCloseable {
         }
     }
 
-    /// Begins a part. This discards an unfinished part, and whatever was written for the same partition before.
+    /// Starts a part. This discards any unfinished part, and any earlier attempt to write the same partition.
     public Part part(String namespace, int partition) {
         Place place = new Place(namespace, partition);
         begun.add(place);
@@ -112,6 +119,8 @@ public final class BackupWriter implements AutoCloseable {
         return open;
     }
 
+    /// Returns the existing layers on which to write the differences, or an empty list if the part should be
+    /// rewritten in full.
     private List<Manifest.Layer> layersBelow(Place place) {
         Manifest.Part part = earlier.get(place);
         if (part == null) {
@@ -126,12 +135,12 @@ public final class BackupWriter implements AutoCloseable {
         return isDue || isDeep || outdatedBytes > currentBytes / 2 ? List.of() : layers;
     }
 
-    /// What has been written to the target so far, after compression.
+    /// Returns the number of bytes uploaded so far, after compression.
     public long uploadedBytes() {
         return uploads.bytes();
     }
 
-    /// Completes the backup. Every part that was begun must be finished.
+    /// Completes the backup by writing its manifest. Every part that was started must be finished.
     public Manifest commit(ClusterState state) throws IOException {
         if (isCommitted || !finished.keySet().containsAll(begun)) {
             throw new IllegalStateException("the backup is complete already, or has an unfinished part");
@@ -140,7 +149,8 @@ public final class BackupWriter implements AutoCloseable {
         String name = archive.nameFor(state.startedAt());
         String file = Archive.manifestFile(name);
         Manifest draft = manifest(name, state, 0);
-        // Only a process that was suspended for minutes can have been overtaken by a prune.
+        // If this process was suspended for minutes, a prune may have treated its lease as expired and started to
+        // delete chunks.
         if (!lease.isUnbroken()) {
             archive.awaitPrunes(lease);
         }
@@ -193,7 +203,8 @@ public final class BackupWriter implements AutoCloseable {
         notedNanos = System.nanoTime();
     }
 
-    /// Without a commit, the files stay for the next backup to use.
+    /// Releases the lease. If the backup was not committed, this method first saves the progress for the next
+    /// backup.
     @Override
     public void close() {
         try (lease) {
@@ -201,7 +212,7 @@ public final class BackupWriter implements AutoCloseable {
                 noteProgress();
             }
         } catch (IOException failure) {
-            // The backup has failed already. Without the note, the next one only uploads more.
+            // The backup has already failed. Without the saved progress, the next backup merely uploads more.
         }
     }
 }

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What a backup holds besides keys.
+/// The data that a backup holds besides keys and fences. It is stored in the [Manifest].
 ///
-/// @param startedAt when the backup began
-/// @param users in the form of `ACL LIST`
-/// @param scripts Lua sources, with one character for each byte (ISO 8859-1)
-/// @param fencingTokens the highest token that was issued, by the name of the namespace
+/// @param startedAt the time at which the backup started
+/// @param users one line for each user, in the format of `ACL LIST`
+/// @param scripts the sources of Lua scripts, with one character for each byte (ISO 8859-1)
+/// @param fencingTokens the highest token that each namespace has issued, by namespace name
 public record ClusterState(
         Instant startedAt,
         List<Namespace> namespaces,
@@ -19,9 +19,9 @@ public record ClusterState(
         List<String> scripts,
         Map<String, Long> fencingTokens) {
 
-    /// A namespace of the cluster.
+    /// A namespace of the cluster that was backed up.
     ///
-    /// @param planWords the arguments after `bin/murmur plan namespace` that create it
+    /// @param planWords the arguments of `bin/murmur plan namespace` that create the namespace
     public record Namespace(String name, String protocol, List<String> planWords) {
 
         public Namespace {

@@ -8,7 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The file that marks a target as an archive, and gives its format and whether it is encrypted.
+/// Reads and writes the descriptor: a short text file that marks a target as an archive. The file states the format
+/// version, and whether the archive is encrypted.
 final class Descriptor {
 
     static final String NAME = "murmur-backups";
@@ -17,7 +18,8 @@ final class Descriptor {
     private static final String PLAIN = "not encrypted\n";
     private static final String ENCRYPTED = "encrypted, key check ";
 
-    /// Some backup has fences. Earlier releases refuse this format, because they would restore it without them.
+    /// The format version of an archive in which a backup has fences. Earlier releases reject this version, which
+    /// keeps them from restoring such a backup without its fences.
     private static final int WITH_FENCES = 2;
 
     private Descriptor() {}
@@ -26,7 +28,8 @@ final class Descriptor {
         store.write(NAME, contentOf(key, SealedFiles.FORMAT));
     }
 
-    /// Call this before the manifest of a backup with fences is written.
+    /// Raises the format version to [#WITH_FENCES]. Must be called before the manifest of a backup with fences is
+    /// written.
     static void allowFences(Store store, @Nullable ArchiveKey key) throws IOException {
         if (!Arrays.equals(store.read(NAME), contentOf(key, WITH_FENCES))) {
             store.write(NAME, contentOf(key, WITH_FENCES));
@@ -38,9 +41,9 @@ final class Descriptor {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /// Whether the store is an archive.
+    /// Returns whether the store contains an archive.
     ///
-    /// @throws IOException if it is one that cannot be used with this version and key
+    /// @throws IOException if the archive cannot be used with this version of Murmur or with this key
     static boolean check(Store store, @Nullable ArchiveKey key) throws IOException {
         byte[] stored = store.read(NAME);
         if (stored == null) {

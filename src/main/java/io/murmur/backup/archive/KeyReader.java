@@ -7,8 +7,8 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the keys of several parts, one part after the other. It opens a few parts ahead, since small parts would
-/// otherwise cost a round trip to the target each.
+/// Reads the keys of several parts of a backup, one part after the other. It prefetches a few parts, because each
+/// small part would otherwise wait for a round trip to the target.
 public final class KeyReader {
 
     private static final int OPEN_MAX = 4;
@@ -26,7 +26,7 @@ public final class KeyReader {
         this.parts = parts;
     }
 
-    /// The next key; null after the last one.
+    /// Returns the next key, or null after the last key.
     ///
     /// @throws DamagedFile if a chunk is missing or damaged
     public @Nullable DumpedKey next() throws IOException {
@@ -39,7 +39,7 @@ public final class KeyReader {
                 keysOfPart++;
                 return key;
             } else if (keysOfPart != parts.get(finished).keys()) {
-                throw files.damaged(manifestFile, "counts other keys than its chunks have");
+                throw files.damaged(manifestFile, "has a key count that does not match its chunks");
             }
             open.removeFirst();
             finished++;

@@ -11,12 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A key in a layer.
+/// One entry of a [Manifest.Layer]: a key with its value, or the deletion of a key.
 ///
-/// @param content null if the key was deleted since the layers below
+/// @param content the value and expiry time; null if the key was deleted after the older layers were written
 record LayerEntry(Key key, @Nullable DumpedKey content) {
 
-    /// What the entry of a key without siblings takes besides the key and its payload.
+    /// The size of an entry without siblings, not counting its key and payload.
     static final int OVERHEAD_BYTES = 1 + Long.BYTES + 3 * Integer.BYTES;
 
     private static final int DELETED = 0;
@@ -35,9 +35,9 @@ record LayerEntry(Key key, @Nullable DumpedKey content) {
         }
     }
 
-    /// Null at the end of the layer.
+    /// Reads the next entry. Returns null at the end of the layer.
     ///
-    /// @throws EOFException if the bytes are no entry
+    /// @throws EOFException if the bytes are not a complete, valid entry
     static @Nullable LayerEntry readFrom(DataInputStream in) throws IOException {
         int kind = in.read();
         if (kind < 0) {

@@ -8,7 +8,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the entries of a layer. It fetches the next chunk while the current one is read.
+/// Reads the entries of a [Manifest.Layer] in order. It prefetches the next chunk while the caller reads the current
+/// chunk.
 final class LayerReader {
 
     private final SealedFiles files;
@@ -25,7 +26,7 @@ final class LayerReader {
         this.ahead = fetch(0);
     }
 
-    /// Null before the first [#advance], and after the last entry.
+    /// Returns the current entry. Returns null before the first call of [#advance], and after the last entry.
     @Nullable
     LayerEntry current() {
         return current;
@@ -59,6 +60,7 @@ final class LayerReader {
         return chunk.hasRemaining();
     }
 
+    /// Presents the chunks of the layer as one stream, because an entry can span chunks.
     private final class Joiner extends InputStream {
 
         @Override

@@ -8,7 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Cuts the entries of a layer into chunks, and uploads them. An entry can span chunks.
+/// Writes a [Manifest.Layer]. It splits the encoded entries into chunks, and uploads each chunk. An entry can span
+/// chunks.
 final class LayerWriter {
 
     private static final int CHUNK_BYTES = 1 << 20;
@@ -27,8 +28,8 @@ final class LayerWriter {
         entry.writeTo(entries);
     }
 
-    /// Ends the current chunk, and returns the entries so far as a layer on top of `below`.
-    /// An empty layer is left out.
+    /// Uploads the current chunk, and returns the layers in `below` followed by a layer with all entries added so
+    /// far. If no entry was added, returns only `below`.
     List<Manifest.Layer> flushOnto(List<Manifest.Layer> below) throws IOException {
         if (chunk.size() > 0) {
             cut();
@@ -45,6 +46,7 @@ final class LayerWriter {
         chunk.reset();
     }
 
+    /// Collects bytes in the current chunk, and uploads the chunk whenever it is full.
     private final class Cutter extends OutputStream {
 
         @Override

@@ -12,19 +12,21 @@ import java.util.UUID;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
-/// A file that tells other processes that a backup or a prune is running. It is renewed until it is closed.
+/// A file in the target that shows other processes that a backup or a prune is running. It keeps a prune from
+/// deleting chunks that a running backup needs. A background thread renews the lease until it is closed.
 ///
-/// A backup and a prune each write their own lease first, and then look for the other kind. So at least one of them
-/// sees the other. The age of a lease is judged by the clock of the store alone.
+/// A backup and a prune each write their own lease first, and then look for leases of the other kind. So if both
+/// start at the same time, at least one of them sees the other. The age of a lease is measured only with the store's
+/// clock.
 ///
-/// SIGINT and SIGTERM close the lease while the other threads still run. So each change that needs the lease goes
-/// through [#whileHeld].
+/// SIGINT and SIGTERM release the lease while other threads are still running. Every change that requires the lease
+/// must therefore go through [#whileHeld].
 final class Lease implements AutoCloseable {
 
     static final String BACKUP = "running/backup-";
     static final String PRUNE = "running/prune-";
 
-    /// A lease that was not renewed for this long belongs to a process that has died.
+    /// The time after which a lease that was not renewed expires. Its process is then assumed to be dead.
     static final Duration LIFETIME = Duration.ofMinutes(5);
 
     private static final String DIRECTORY = "running/";
@@ -32,7 +34,7 @@ final class Lease implements AutoCloseable {
 
     private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(10);
 
-    /// Requests to the store.
+    /// An action that sends requests to the store.
     interface Requests {
         void run() throws IOException;
     }
@@ -45,6 +47,8 @@ final class Lease implements AutoCloseable {
     private boolean isReleased;
     private volatile Instant renewed = Instant.now();
 
+    /// Acquires a lease.
+    ///
     /// @param kind [#BACKUP] or [#PRUNE]
     Lease(Store store, String kind) throws IOException {
         this.store = store;
@@ -60,7 +64,8 @@ final class Lease implements AutoCloseable {
         renewer.start();
     }
 
-    /// Runs requests that must end before the lease does.
+    /// Runs `requests`, and delays any release of the lease until they have completed. Fails if the lease is
+    /// already released.
     void whileHeld(Requests requests) throws IOException {
         use.readLock().lock();
         try {
@@ -73,7 +78,7 @@ final class Lease implements AutoCloseable {
         }
     }
 
-    /// The file is empty, so that a full disk can still be pruned.
+    /// Creates or renews the lease file. The file is empty, so that a prune also works on a full disk.
     private void write() throws IOException {
         whileHeld(() -> store.write(name, new byte[0]));
     }
@@ -85,7 +90,7 @@ final class Lease implements AutoCloseable {
                 renew();
             }
         } catch (InterruptedException closed) {
-            // The lease ends.
+            // The lease was released, so renewal stops.
         }
     }
 
@@ -97,16 +102,17 @@ final class Lease implements AutoCloseable {
                 renewed = began;
             }
         } catch (IOException failure) {
-            // The next renewal may succeed. If none does, the lease is no longer unbroken.
+            // The next renewal may succeed. If all renewals fail, `isUnbroken` starts to return false.
         }
     }
 
-    /// Whether no other process can have taken this lease for expired, with a margin for a slow request.
+    /// Returns whether the lease was always renewed in time, so that no other process can have considered it
+    /// expired. The check includes a margin for a slow request.
     boolean isUnbroken() {
         return Instant.now().isBefore(renewed.plus(LIFETIME.dividedBy(2)));
     }
 
-    /// Whether a process holds a lease of this kind.
+    /// Returns whether any process holds an unexpired lease of the given kind.
     boolean sees(String kind) throws IOException {
         return leases(false).stream().anyMatch(other -> other.startsWith(kind));
     }
@@ -117,6 +123,8 @@ final class Lease implements AutoCloseable {
         }
     }
 
+    /// Returns the names of either the expired or the unexpired leases. The modification time of this process's own
+    /// lease serves as the store's current time.
     private List<String> leases(boolean expired) throws IOException {
         List<Store.Listed> all = new ArrayList<>();
         whileHeld(() -> store.list(DIRECTORY, all::add));
@@ -143,11 +151,11 @@ final class Lease implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(shutdownHook);
         } catch (IllegalStateException shuttingDown) {
-            // The hook is running.
+            // The JVM is shutting down, and the hook is already running.
         }
     }
 
-    /// A store that hangs must not keep the process from ending.
+    /// Releases the lease with a timeout, so that an unresponsive store cannot keep the process from exiting.
     private void releaseInTime() {
         try {
             Thread.startVirtualThread(this::release).join(RELEASE_TIMEOUT);
@@ -165,7 +173,7 @@ final class Lease implements AutoCloseable {
                 store.delete(name);
             }
         } catch (IOException failure) {
-            // The lease expires by itself.
+            // The lease will expire even though its file remains.
         } finally {
             use.writeLock().unlock();
         }

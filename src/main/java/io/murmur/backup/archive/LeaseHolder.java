@@ -8,12 +8,14 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The part of a lease's name that identifies its process, so that a later process can tell that it has ended.
+/// Builds and checks the suffix of a [Lease]'s name that identifies the holding process. A later process on the same
+/// machine uses the suffix to detect that the holder has exited, and then need not wait for the lease to expire.
 final class LeaseHolder {
 
     private static final long OWN_PID = ProcessHandle.current().pid();
 
-    /// Equal only for processes that see each other under the same process ids.
+    /// The id of the environment in which process ids are comparable. Two processes have the same scope only if
+    /// they see each other under the same process ids.
     private static final UUID SCOPE = scope();
 
     private static final Pattern IN_SCOPE = Pattern.compile("_" + SCOPE + "_(\\d{1,18})");
@@ -28,14 +30,17 @@ final class LeaseHolder {
         return "_" + SCOPE + "_" + pid;
     }
 
-    /// False if that is unknown, as for a process of another machine or container.
+    /// Returns whether the holder of the named lease has exited. Returns false if that is unknown, for example
+    /// because the holder runs on another machine or in another container.
     static boolean hasEnded(String lease) {
         Matcher holder = IN_SCOPE.matcher(lease);
         return holder.find()
                 && ProcessHandle.of(Long.parseLong(holder.group(1))).isEmpty();
     }
 
-    /// Includes the user, because Linux can hide the processes of others.
+    /// Derives the scope from the boot id, the host name, the PID namespace and the user. The user is included
+    /// because Linux can hide the processes of other users. Returns a random scope if `/proc` does not provide
+    /// these facts.
     private static UUID scope() {
         Path self = Path.of("/proc/self");
         try {

@@ -6,27 +6,28 @@ import java.util.stream.Stream;
 
 /// The description of one backup. It lists all chunks that a restore needs.
 ///
-/// @param name unique in its archive; later backups have greater names
-/// @param sequence one more than that of the backup which this one was compared with
-/// @param uploadedBytes what this backup added to the target, after compression
-/// @param parts only those that have keys
+/// @param name the name of the backup. It is unique in the archive, and later backups have names that sort later.
+/// @param sequence the sequence number of the cluster's previous backup plus one, or 1 for the first backup
+/// @param uploadedBytes the number of bytes that this backup added to the target, after compression
+/// @param parts the parts that contain keys. Empty parts are omitted.
 public record Manifest(
         String name, String clusterId, long sequence, ClusterState state, long uploadedBytes, List<Part> parts) {
 
-    /// No namespace has a colon in its name.
+    /// The suffix that marks parts with fences. It cannot clash with a namespace, because namespace names contain
+    /// no colon.
     private static final String FENCES = ":fences";
 
-    /// The keys of one partition of a namespace, or its [fences][Manifest#fencesOf].
+    /// The keys of one partition of a namespace, or the [fences][Manifest#fencesOf] of that partition.
     ///
-    /// @param bytes of keys and values, before compression
-    /// @param layers oldest first; an entry replaces those of its key in earlier layers
+    /// @param bytes the size of the keys and values, before compression
+    /// @param layers the layers, oldest first. An entry overrides all entries for the same key in older layers.
     public record Part(String namespace, int partition, long keys, long bytes, List<Layer> layers) {
 
         public Part {
             layers = List.copyOf(layers);
         }
 
-        /// Whether it has keys or fences of a namespace.
+        /// Returns whether this part holds keys or fences of the named namespace.
         public boolean isOf(String name) {
             return namespace.equals(name) || namespace.equals(fencesOf(name));
         }
@@ -36,10 +37,10 @@ public record Manifest(
         }
     }
 
-    /// Keys and deletions in ascending order.
+    /// A sequence of keys and deletions in ascending key order, stored in one or more chunk files.
     ///
-    /// @param bytes the length of all its chunks, before compression
-    /// @param chunks their hashes
+    /// @param bytes the total length of the chunks, before compression
+    /// @param chunks the hashes of the chunks, in order
     public record Layer(long bytes, List<String> chunks) {
 
         private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
@@ -56,7 +57,7 @@ public record Manifest(
         parts = List.copyOf(parts);
     }
 
-    /// The name under which the parts with the fences of a namespace are stored.
+    /// Returns the name under which the fences of a namespace are stored, in place of the namespace's name.
     public static String fencesOf(String namespace) {
         return namespace + FENCES;
     }
@@ -72,12 +73,12 @@ public record Manifest(
         return parts.stream().filter(Part::hasFences).mapToLong(Part::keys).sum();
     }
 
-    /// The size of all keys and values, before compression.
+    /// Returns the size of all keys and values, before compression.
     public long bytes() {
         return parts.stream().mapToLong(Part::bytes).sum();
     }
 
-    /// The names of all chunk files.
+    /// Returns the names of all chunk files that this backup needs.
     public Stream<String> files() {
         return parts.stream()
                 .flatMap(part -> part.layers().stream())

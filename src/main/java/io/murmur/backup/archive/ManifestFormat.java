@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// The bytes of a manifest.
+/// Encodes and decodes a [Manifest]. `src/docs/formats.md` describes the format.
 final class ManifestFormat {
 
     private static final int HASH_BYTES = 32;
@@ -44,7 +44,7 @@ final class ManifestFormat {
             in.expectEnd();
             return manifest;
         } catch (MalformedBytes | IllegalArgumentException malformed) {
-            throw files.damaged(name, "is no manifest: " + malformed.getMessage());
+            throw files.damaged(name, "is not a valid manifest: " + malformed.getMessage());
         }
     }
 

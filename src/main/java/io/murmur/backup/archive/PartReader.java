@@ -6,16 +6,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the keys of a part in ascending order, by merging its layers.
+/// Reads the keys of a [Manifest.Part] in ascending order by merging its layers. For each key, the entry in the
+/// newest layer wins.
 ///
-/// It decodes nothing beyond the key that it returns until it is asked for the next one. [PartWriter] relies on that to
-/// read the intact beginning of a damaged part.
+/// The reader does not decode past the key that it returns until the next call. [PartWriter] relies on this to read
+/// the intact beginning of a damaged part.
 final class PartReader {
 
-    /// Newest first.
+    /// The readers of all layers, newest layer first.
     private final List<LayerReader> layers;
 
-    /// The layers whose current entry has been used.
+    /// The layers whose current entry has been consumed. The next call advances them.
     private final List<LayerReader> used;
 
     PartReader(SealedFiles files, List<Manifest.Layer> layers) {
@@ -25,7 +26,7 @@ final class PartReader {
         this.used = new ArrayList<>(this.layers);
     }
 
-    /// The next key; null after the last one.
+    /// Returns the next key, or null after the last key.
     ///
     /// @throws DamagedFile if a chunk is missing or damaged
     @Nullable

@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Writes the keys of a part as a layer on top of the layers of an earlier backup.
+/// Writes the keys of a [Manifest.Part] as a new layer on top of the layers of the previous backup.
 ///
-/// It reads the earlier keys alongside the new ones, and writes only differences. An earlier key that does not come
-/// again is written as a deletion. If an earlier chunk turns out to be damaged, it writes the part in full instead.
+/// The writer reads the previous backup's keys in step with the new keys, and writes only the differences. A previous
+/// key that is not added again is written as a deletion. If a chunk of the previous backup turns out to be damaged,
+/// the writer stores the part in full instead.
 final class PartWriter {
 
     private final SealedFiles files;
@@ -20,14 +21,14 @@ final class PartWriter {
     private PartReader earlier;
     private LayerWriter layer;
 
-    /// An earlier key that was read, and is greater than [#last].
+    /// A key of the previous backup that was read but not yet compared, because it is greater than [#last].
     private @Nullable DumpedKey ahead;
 
     private @Nullable Key last;
     private long keys;
     private long bytes;
 
-    /// @param below empty to write all keys
+    /// @param below the layers of the previous backup; empty to write all keys
     PartWriter(SealedFiles files, Uploads uploads, List<Manifest.Layer> below) {
         this.files = files;
         this.uploads = uploads;
@@ -36,6 +37,7 @@ final class PartWriter {
         this.layer = new LayerWriter(uploads);
     }
 
+    /// Adds a key. Keys must be added in strictly ascending order.
     void add(DumpedKey dumped) throws IOException {
         Key key = dumped.key();
         if (last != null && last.compareTo(key) >= 0) {
@@ -52,10 +54,12 @@ final class PartWriter {
         }
     }
 
-    /// The keys so far, followed by the rest of the earlier ones. It is only fit as the base of another attempt.
+    /// Returns a part with the keys added so far, followed by the remaining keys of the previous backup. The result
+    /// must not be restored. It serves only as the base for the next attempt after an interruption.
     Manifest.Part soFar(String namespace, int partition) throws IOException {
         List<Manifest.Layer> layers = layer.flushOnto(below);
-        // All stored bytes count as current, so that the next attempt keeps these layers.
+        // Report all stored bytes as current data, so that the next attempt does not discard these layers as
+        // outdated.
         return new Manifest.Part(
                 namespace,
                 partition,
@@ -72,7 +76,8 @@ final class PartWriter {
         return new Manifest.Part(namespace, partition, keys, bytes, layer.flushOnto(below));
     }
 
-    /// Deletes the earlier keys before `key`, or all that are left if it is null. Returns the earlier content of `key`.
+    /// Writes a deletion for each previous key that sorts before `key`, or for all remaining previous keys if `key`
+    /// is null. Returns the previous content of `key`, or null if there is none.
     private @Nullable DumpedKey skipTo(@Nullable Key key) throws IOException {
         try {
             DumpedKey next = ahead == null ? earlier.next() : ahead;
@@ -89,7 +94,8 @@ final class PartWriter {
         }
     }
 
-    /// Copies the keys that were added so far into a new first layer. The chunks that hold them have been read before.
+    /// Drops the previous backup's layers, and copies the keys added so far into a new base layer. The chunks that
+    /// hold these keys were already read successfully.
     private void rewriteInFull() throws IOException {
         List<Manifest.Layer> soFar = layer.flushOnto(below);
         uploads.awaitAll();

@@ -10,13 +10,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Deletes old backups. Manifests go first, so an interrupted prune leaves no backup without its chunks.
+/// Deletes old backups, and the chunks that no remaining backup needs. Manifests are deleted before chunks, so an
+/// interrupted prune never leaves a backup whose chunks are missing.
 public final class Pruning {
 
-    /// What a prune has done.
+    /// The outcome of a prune.
     ///
     /// @param deleted the names of the deleted backups
-    /// @param isBackupRunning whether chunks were left alone, because a running backup may need them
+    /// @param kept the number of remaining backups
+    /// @param isBackupRunning whether all chunks were kept because a running backup may need them
     public record Result(List<String> deleted, int kept, long freedBytes, boolean isBackupRunning) {
 
         public Result {
@@ -24,7 +26,7 @@ public final class Pruning {
         }
     }
 
-    /// A chunk, or the temporary file of one.
+    /// Matches the name of a chunk file, or of a chunk's temporary file.
     private static final Pattern CHUNK = Pattern.compile(SealedFiles.CHUNKS + "[0-9a-f]{2}/[0-9a-f]{64}(\\..*\\.tmp)?");
 
     private static final int PARALLEL_DELETES = 16;
@@ -40,13 +42,15 @@ public final class Pruning {
     }
 
     Result run(int keep) throws IOException {
-        // This comes before the list of backups. Otherwise a backup could end in between, and be missed by both.
+        // Check the leases before listing the backups. In the opposite order, a backup could complete between the two
+        // steps, and neither step would see it.
         boolean isBackupRunning = lease.sees(Lease.BACKUP);
         List<String> names = archive.names();
         List<String> old = new ArrayList<>();
         Set<String> needed = new HashSet<>();
         Map<String, Integer> seenByCluster = new HashMap<>();
-        // These always stay, so that the backups after a FLUSHALL do not displace the last one with data.
+        // Each cluster's newest backup with keys is always kept, so that empty backups after a FLUSHALL cannot
+        // displace it.
         Map<String, Manifest> newestWithKeys = new HashMap<>();
         Set<String> prunedClusters = new HashSet<>();
         for (String name : names.reversed()) {
@@ -79,7 +83,7 @@ public final class Pruning {
             return archive.manifest(name);
         } catch (DamagedFile damaged) {
             throw new IOException(
-                    damaged.getMessage() + ". Nothing was pruned; delete that file to give up this backup", damaged);
+                    damaged.getMessage() + ". Nothing was pruned; delete that file to discard this backup", damaged);
         }
     }
 
@@ -94,7 +98,8 @@ public final class Pruning {
         }
     }
 
-    /// Fails if a needed chunk is missing, since an older backup may then be the last intact one.
+    /// Returns the chunk files that are not in `needed`. Fails if a needed chunk is missing, because an older
+    /// backup may then be the last intact one.
     private List<Store.Listed> chunksBut(Set<String> needed) throws IOException {
         List<Store.Listed> unused = new ArrayList<>();
         Set<String> missing = new HashSet<>(needed);
@@ -115,7 +120,7 @@ public final class Pruning {
     private void delete(List<String> names) throws IOException {
         for (int from = 0; from < names.size(); from += PARALLEL_DELETES) {
             if (!lease.isUnbroken()) {
-                throw new IOException("the prune was held up for minutes, and a backup may have begun; run it again");
+                throw new IOException("the prune stalled for minutes, so a backup may have started; run the prune again");
             }
             List<String> batch = names.subList(from, Math.min(names.size(), from + PARALLEL_DELETES));
             lease.whileHeld(() -> {

@@ -19,7 +19,10 @@ import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 
-/// Writes and reads the files of an archive: compressed, encrypted if there is a key, and with a checksum. Thread-safe.
+/// Writes and reads the chunks and manifests of an archive. To *seal* a file means to compress it, to encrypt it if
+/// the archive has a key, and to add a header with a checksum. Thread-safe.
+///
+/// @param key the encryption key; null if the archive is not encrypted
 record SealedFiles(Store store, @Nullable ArchiveKey key) {
 
     static final int FORMAT = 1;
@@ -34,7 +37,7 @@ record SealedFiles(Store store, @Nullable ArchiveKey key) {
         return CHUNKS + hash.substring(0, 2) + "/" + hash;
     }
 
-    /// The hash that names a chunk with this content.
+    /// Returns the hash that names a chunk with this content.
     String hashOf(byte[] content) {
         try {
             return HexFormat.of()
@@ -53,7 +56,7 @@ record SealedFiles(Store store, @Nullable ArchiveKey key) {
         return content;
     }
 
-    /// Returns the size of the file.
+    /// Seals and writes a file, and returns its stored size.
     int write(String name, byte[] content) throws IOException {
         byte[] file = seal(name, content);
         store.write(name, file);
@@ -76,6 +79,9 @@ record SealedFiles(Store store, @Nullable ArchiveKey key) {
                 .array();
     }
 
+    /// Reads a file, and returns its original content.
+    ///
+    /// @throws DamagedFile if the file is missing or damaged
     byte[] read(String name) throws IOException {
         byte[] file = store.read(name);
         if (file == null) {
@@ -104,7 +110,7 @@ record SealedFiles(Store store, @Nullable ArchiveKey key) {
         }
         ByteBuffer header = ByteBuffer.wrap(file).position(MAGIC.length);
         int format = Byte.toUnsignedInt(header.get());
-        // A newer version would have changed the descriptor first.
+        // An unknown format means damage, because a newer version of Murmur would have changed the descriptor first.
         if (format != FORMAT) {
             throw damaged(name, "has the unknown format " + format);
         }

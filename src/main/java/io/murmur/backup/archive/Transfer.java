@@ -6,7 +6,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/// A read or write of a file that runs on a thread of its own.
+/// A request to the backup target that runs in the background on its own virtual thread. The constructor starts it.
 final class Transfer<T> {
 
     private final FutureTask<T> task;
@@ -16,7 +16,7 @@ final class Transfer<T> {
         Thread.ofVirtual().name("backup-transfer").start(task);
     }
 
-    /// Waits for the result, or throws what the transfer has thrown.
+    /// Waits for the transfer and returns its result. Rethrows the exception if the transfer failed.
     T await() throws IOException {
         try {
             return task.get();

@@ -4,7 +4,8 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/// Stores chunks in the background, a few at a time. A chunk that the target has intact is not sent again.
+/// Uploads chunks in the background, a few at a time. If the target already has an intact copy of a chunk, the upload
+/// is skipped.
 final class Uploads {
 
     private static final int RUNNING_MAX = 8;
@@ -17,7 +18,7 @@ final class Uploads {
         this.files = files;
     }
 
-    /// Starts to store a chunk, and returns its hash.
+    /// Starts to upload a chunk, and returns its hash. Blocks while the maximum number of uploads is in flight.
     String add(byte[] content) throws IOException {
         awaitAllBut(RUNNING_MAX - 1);
         String hash = files.hashOf(content);
@@ -38,7 +39,8 @@ final class Uploads {
         awaitAllBut(0);
     }
 
-    /// A failed upload stays in the queue, so that every later call fails too.
+    /// Waits until at most `count` uploads are in flight. A failed upload stays in the queue, so that every later
+    /// call fails too.
     private void awaitAllBut(int count) throws IOException {
         while (running.size() > count) {
             bytes += running.getFirst().await();
@@ -46,7 +48,7 @@ final class Uploads {
         }
     }
 
-    /// The size of the files that are known to be written.
+    /// Returns the total size of the files whose upload is known to be complete.
     long bytes() {
         return bytes;
     }

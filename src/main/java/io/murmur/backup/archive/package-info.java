@@ -1,12 +1,14 @@
-/// The stored form of online backups. [ArchiveOpener] opens an [Archive], which holds any number of backups.
+/// The storage format of backups. [ArchiveOpener] opens an [Archive], which holds any number of backups.
 ///
-/// A backup is a [Manifest] and the chunks that it lists. Each partition of a namespace is a stack of layers: the first
-/// has all keys, and each further one has the keys that changed or were deleted since. A layer is a sorted sequence of
-/// keys, cut into chunks that are named by their hash. `src/docs/formats.md` has the bytes.
+/// A backup consists of a [Manifest] and the chunk files that the manifest lists. Each partition of a namespace is
+/// stored as a stack of layers. The first layer has all keys. Each later layer has only the keys that were changed or
+/// deleted since the layer before it. A layer is a sorted sequence of keys that is split into chunks, and each chunk
+/// is named by its hash. `src/docs/formats.md` describes the encoding.
 ///
-/// The manifest is written last. Before that, the backup has written or read back every chunk that it lists.
+/// The manifest is written last, after the backup has written or read back every chunk that the manifest lists.
 ///
-/// Reading keys from a cluster and loading them into one are not here.
+/// This package does not talk to a cluster. `io.murmur.backup.export` reads keys from a cluster, and
+/// `io.murmur.backup.load` writes keys to a cluster.
 @NullMarked
 package io.murmur.backup.archive;
 

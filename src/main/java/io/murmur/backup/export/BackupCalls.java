@@ -10,17 +10,18 @@ import io.murmur.resp.Reply;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Sends the subcommands of `KV.BACKUP`.
+/// Sends the subcommands of `KV.BACKUP` to the cluster.
 record BackupCalls(TargetSession session) {
 
-    /// A leader no longer has the cut that was asked for.
+    /// Thrown when a Raft leader no longer has the requested consistent cut (see [CutStep]). The caller must make a
+    /// new cut.
     static final class CutLost extends RuntimeException {
         private static final long serialVersionUID = 1;
     }
 
-    /// Retries after temporary errors, also at other nodes.
+    /// Sends a subcommand and returns its reply. Retries after temporary errors, on other nodes if necessary.
     ///
-    /// @throws CutLost see there
+    /// @throws CutLost if a leader no longer has the cut that the subcommand refers to
     Reply send(Object... words) throws CommandFailed, InterruptedException {
         Reply reply = session.send(commandOf(words));
         if (!(reply instanceof Reply.Failure failure)) {
@@ -37,7 +38,7 @@ record BackupCalls(TargetSession session) {
                         : "the cluster cannot be read: " + failure.text());
     }
 
-    /// Sends a command once, and returns any error.
+    /// Sends a subcommand once, without retries. An error is returned as a reply.
     Reply attempt(Object... words) throws CommandFailed {
         return session.attempt(List.of(commandOf(words))).getFirst();
     }

@@ -17,8 +17,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Reads all keys of a running cluster, one namespace after the other. They include every write that was acknowledged
-/// before [#read] was called. Not thread-safe.
+/// Reads all keys of a running cluster, one namespace after the other, for a backup or an export. The result includes
+/// every write that was acknowledged before [#read] was called.
+///
+/// [CutReader] reads `raft` namespaces, and [PagedReader] reads all other namespaces. Not thread-safe.
 public final class ClusterReader implements AutoCloseable {
 
     private static final int CUTS_MAX = 10;
@@ -32,7 +34,7 @@ public final class ClusterReader implements AutoCloseable {
     private final Map<String, Long> tokens = new TreeMap<>();
     private final List<String> warnings = new ArrayList<>();
 
-    /// Null while only keys are read.
+    /// The reader for fences; null if only keys are read.
     private @Nullable FenceReader fences;
 
     public ClusterReader(TargetCluster cluster, Pace pace) throws CommandFailed, InterruptedException {
@@ -47,17 +49,19 @@ public final class ClusterReader implements AutoCloseable {
         return layout;
     }
 
-    /// The highest fencing token of each namespace that was read. Without fences, only `raft` ones have it.
+    /// Returns the highest fencing token of each namespace that was read. If fences were not read, only `raft`
+    /// namespaces have an entry.
     public Map<String, Long> fencingTokens() {
         return Map.copyOf(tokens);
     }
 
-    /// What the keys that were read may lack, as sentences.
+    /// Returns warnings for the user about the data that was read.
     public List<String> warnings() {
         return List.copyOf(warnings);
     }
 
-    /// Reads the keys and the fences. A part of fences that begins again replaces the earlier one.
+    /// Reads all keys into `sink`, and all fences into `fenceSink`. The fence sink is never rewound, so it must
+    /// discard the earlier attempt when a part is started again.
     public void read(KeySink sink, KeySink fenceSink) throws IOException, CommandFailed, InterruptedException {
         if (layout.hasFenceBackups()) {
             fences = new FenceReader(calls, pace, fenceSink);
@@ -68,8 +72,10 @@ public final class ClusterReader implements AutoCloseable {
         read(sink);
     }
 
+    /// Reads all keys into `sink`.
     public void read(KeySink sink) throws IOException, CommandFailed, InterruptedException {
-        // All at first: a coordinator that fails later must not block the backup with newer transactions.
+        // Drain all namespaces before reading any. Otherwise a coordinator that fails during the backup could block
+        // it with a transaction that started later.
         for (Layout.Space space : layout.namespaces()) {
             if (space.isRaft()) {
                 new CutReader(calls, space, space.groups(), pace).drain();
@@ -91,8 +97,11 @@ public final class ClusterReader implements AutoCloseable {
         }
     }
 
-    /// A lock can protect the keys of a group that is read later than its own. Their fences may then be above all
-    /// counters, and would lock out every client of a restored cluster whose clock is behind.
+    /// Reads the token counters again while all of them are below the highest fence.
+    ///
+    /// A lock can protect keys in a group that is read after the lock's own group. The fences of those keys can
+    /// then exceed all counters in the backup. After a restore into a cluster whose clock is behind, such fences
+    /// would lock out every client.
     private void updateTokens(FenceReader reader) throws IOException, CommandFailed, InterruptedException {
         for (Layout.Space space : layout.namespaces()) {
             if (!space.groups().isEmpty()
@@ -114,7 +123,8 @@ public final class ClusterReader implements AutoCloseable {
         }
     }
 
-    /// Groups that share no transactions have a cut each, so that a new leader causes less to be read again.
+    /// Reads a `raft` namespace. If it has no transactions across groups, each group gets its own cut, so that a
+    /// change of leader causes only that group to be read again.
     private void readRaft(Layout.Space space, KeySink sink) throws IOException, CommandFailed, InterruptedException {
         List<List<Long>> cuts = space.setting("commit").equals(CommitProtocol.OFF.word())
                 ? space.groups().stream().map(List::of).toList()
@@ -124,6 +134,8 @@ public final class ClusterReader implements AutoCloseable {
         }
     }
 
+    /// Reads a consistent cut of the groups, and starts over if the cut is lost. Returns the last fencing token
+    /// that the groups have issued.
     private long readCut(Layout.Space space, List<Long> groups, KeySink sink)
             throws IOException, CommandFailed, InterruptedException {
         sink.mark();
@@ -132,7 +144,7 @@ public final class ClusterReader implements AutoCloseable {
                 return new CutReader(calls, space, groups, pace).read(sink, fences);
             } catch (BackupCalls.CutLost lost) {
                 sink.rewind();
-                // Leaders often change in a burst, as in a restart or a plan.
+                // Back off, because leaders often change in bursts, for example during a restart or a plan.
                 Pause.millis(cuts * PAUSE_MILLIS_PER_CUT);
             }
         }
@@ -142,14 +154,15 @@ public final class ClusterReader implements AutoCloseable {
                         + " times while it was read; check murmur status, and run the command again");
     }
 
-    /// The users, as `ACL LIST` shows them.
+    /// Returns the users in the format of `ACL LIST`.
     public List<String> users() throws CommandFailed, InterruptedException {
         return Words.elements(session.require(0, "ACL", "LIST")).stream()
                 .map(Words::text)
                 .toList();
     }
 
-    /// The sources of `SCRIPT LOAD`, with one character for each byte. All groups of a namespace have the same ones.
+    /// Returns the sources of the scripts that were loaded with `SCRIPT LOAD`, with one character for each byte.
+    /// All groups of a namespace store the same scripts, so only the first group is asked.
     public List<String> scripts() throws CommandFailed, InterruptedException {
         Set<String> sources = new LinkedHashSet<>();
         for (Layout.Space space : layout.namespaces()) {
@@ -161,7 +174,7 @@ public final class ClusterReader implements AutoCloseable {
         return List.copyOf(sources);
     }
 
-    /// Tells each node that is reachable that a backup is complete.
+    /// Notifies each reachable node that a backup is complete.
     public void reportBackup() {
         for (TargetSession node : cluster.sessionPerNode()) {
             try (node) {

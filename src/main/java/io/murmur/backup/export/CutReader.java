@@ -29,11 +29,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Makes one cut of some Raft groups and reads it, see [CutStep]. Not thread-safe.
+/// Makes one consistent cut of a set of Raft groups, and reads the keys in it. A consistent cut contains each
+/// transaction completely or not at all. [CutStep] describes the protocol. Not thread-safe.
 ///
-/// Its methods throw [BackupCalls.CutLost] if a group has changed its leader.
+/// The methods throw [BackupCalls.CutLost] if the leader of a group has changed.
 final class CutReader {
 
+    /// The interval at which this reader asks the leaders to keep the cut.
     private static final long KEEP_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int ROWS_AT_ONCE = 256;
     private static final Engine ENGINE = new Engine(Integer.MAX_VALUE);
@@ -57,9 +59,9 @@ final class CutReader {
         ask(groups, CutStep.DRAIN);
     }
 
-    /// Returns the last fencing token.
+    /// Makes the cut and passes its keys to `sink`. Returns the last fencing token that the groups have issued.
     ///
-    /// @param fences null to leave them out
+    /// @param fences the reader for the fences; null to skip fences
     long read(KeySink sink, @Nullable FenceReader fences) throws IOException, CommandFailed, InterruptedException {
         try {
             List<FrozenGroup> frozen = freeze();
@@ -77,15 +79,15 @@ final class CutReader {
             }
             return frozen.stream().mapToLong(FrozenGroup::lastToken).max().orElse(0);
         } finally {
-            // A leader that misses this releases the cut after some minutes.
+            // If this request is lost, the leader releases the cut after a few minutes.
             var _ = calls.attempt("CUT", joined(groups), CutStep.END, id);
         }
     }
 
     private List<FrozenGroup> freeze() throws CommandFailed, InterruptedException {
-        // Commits must not be held back while a group is still electing its leader.
+        // Wait until every group has a leader. Otherwise HOLD would delay commits for the length of an election.
         ask(groups, CutStep.KEEP);
-        // A retry would hold the other groups again and again.
+        // HOLD is sent only once, because each retry would delay the commits of the other groups again.
         if (!(calls.attempt("CUT", joined(groups), CutStep.HOLD, id) instanceof Reply.Listing(var marks))) {
             throw new BackupCalls.CutLost();
         }
@@ -135,7 +137,8 @@ final class CutReader {
         }
     }
 
-    /// The rows of one key lack the group's page counter, so a new page could replace one of them.
+    /// Returns a view of the rows that forbids removing fields. The rows of one key do not include the group's page
+    /// counter, so a newly allocated page could overwrite one of them.
     private static StoredKeys readOnly(Map<Key, Item> rows) {
         return new StoredKeys() {
             @Override
@@ -150,7 +153,7 @@ final class CutReader {
         };
     }
 
-    /// Adds the pages of a large value to `rows`, one level after the other.
+    /// Fetches the pages of a large value into `rows`, level by level.
     private void fetchPages(long group, Item item, Map<Key, Item> rows) throws CommandFailed, InterruptedException {
         List<Item> parents = List.of(item);
         for (int levels = Pages.levelsBelow(item); levels > 0; levels--) {
@@ -177,8 +180,9 @@ final class CutReader {
         }
     }
 
-    /// Runs `DUMP` here, because a large collection would occupy the leader for too long. It returns nil for a hash
-    /// whose fields have all expired.
+    /// Serializes a key with `DUMP` and passes it to the sink. `DUMP` runs in this process, because a large
+    /// collection would occupy the leader for too long. A hash whose fields have all expired yields nil, and is
+    /// skipped.
     private void add(Key key, Item item, Workspace keys, KeySink sink) throws IOException, CommandFailed {
         Reply reply = ENGINE.run(Words.request(KeyCommands.EXACT_DUMP, key.name()), keys, Client.in(key.database()));
         if (reply instanceof Reply.Failure failure) {
@@ -190,6 +194,7 @@ final class CutReader {
         }
     }
 
+    /// Sends a step to one group. Also renews the cut in all groups when [#KEEP_NANOS] has elapsed.
     private Reply askOne(long group, CutStep step, byte[] argument) throws CommandFailed, InterruptedException {
         if (System.nanoTime() - keptNanos > KEEP_NANOS) {
             keptNanos = System.nanoTime();

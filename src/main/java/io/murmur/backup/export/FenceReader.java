@@ -13,9 +13,11 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the fences and the counters of tokens for a backup. Not thread-safe.
+/// Reads the fences and the token counters for a backup. A [Fence] is the highest fencing token that a key has seen.
+/// Not thread-safe.
 ///
-/// Fences are read with the keys or after them, so that no key has a value from a later holder than its fence shows.
+/// Fences are read together with the keys or after them. This guarantees that no value in the backup was written with
+/// a higher token than the key's fence in the backup.
 final class FenceReader {
 
     private final BackupCalls calls;
@@ -23,17 +25,17 @@ final class FenceReader {
     private final KeySink sink;
     private long highestFence;
 
-    /// @param sink gets each fence as [Fence#asEntry]
+    /// @param sink receives each fence in the form of [Fence#asEntry]
     FenceReader(BackupCalls calls, Pace pace, KeySink sink) {
         this.calls = calls;
         this.pace = pace;
         this.sink = sink;
     }
 
-    /// The pages of one group.
+    /// Fetches the fences of one group, page by page.
     interface PageSource {
 
-        /// The page behind a key, or the first one for null.
+        /// Returns the page that follows the key `after`, or the first page if `after` is null.
         Reply page(byte @Nullable [] after) throws CommandFailed, InterruptedException;
     }
 
@@ -41,7 +43,8 @@ final class FenceReader {
         return highestFence;
     }
 
-    /// Reads a group from its cut. The fences keep the names of their hidden rows, since they come in that order.
+    /// Reads the fences of a Raft group from its consistent cut. Each fence is stored under the name of its hidden
+    /// row, because the fences arrive in the order of those names.
     void readRaft(Layout.Space space, int part, PageSource cut)
             throws IOException, CommandFailed, InterruptedException {
         sink.beginPart(space.name(), part);
@@ -56,7 +59,8 @@ final class FenceReader {
         sink.endPart();
     }
 
-    /// Reads all groups, and returns the last token that any of them has issued.
+    /// Reads the fences of all groups of a `paxos` namespace. Returns the last token that any of the groups has
+    /// issued.
     long readPaxos(Layout.Space space) throws IOException, CommandFailed, InterruptedException {
         long last = 0;
         for (int part = 0; part < space.groups().size(); part++) {
@@ -67,7 +71,7 @@ final class FenceReader {
         return last;
     }
 
-    /// The last token that a namespace has issued by now.
+    /// Returns the last token that a namespace has issued so far.
     long lastToken(Layout.Space space) throws IOException, CommandFailed, InterruptedException {
         long last = 0;
         for (long group : space.groups()) {
@@ -77,6 +81,9 @@ final class FenceReader {
         return last;
     }
 
+    /// Pages through a Paxos group, and returns the last token that the group has issued.
+    ///
+    /// @param keepsFences whether to pass the fences to the sink
     private long walk(Layout.Space space, long group, boolean keepsFences)
             throws IOException, CommandFailed, InterruptedException {
         List<Reply> page = Words.elements(calls.send("FENCES", group));

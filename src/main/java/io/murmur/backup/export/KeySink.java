@@ -3,21 +3,22 @@ package io.murmur.backup.export;
 import io.murmur.encoding.rdb.DumpedKey;
 import java.io.IOException;
 
-/// Takes the keys of a cluster, one part of a namespace after the other.
+/// Receives the keys that a [ClusterReader] reads. Keys arrive in parts. A part is one partition or one group of a
+/// namespace.
 public interface KeySink {
 
-    /// The parts from here on belong together.
+    /// Sets the position to which [#rewind] returns. The parts that follow belong to one consistent cut.
     void mark() throws IOException;
 
-    /// The parts since the last [#mark] will come again, because their cut was lost.
+    /// Discards the parts since the last [#mark]. Their cut was lost, so the reader sends them again.
     void rewind() throws IOException;
 
-    /// The keys that follow belong to this part.
+    /// Starts a part. The keys up to [#endPart] belong to it.
     ///
-    /// @param part the number of a partition, or the place of a group among those of its namespace
+    /// @param part the number of the partition, or the index of the group within its namespace
     void beginPart(String namespace, int part);
 
-    /// The keys of a part come in ascending order.
+    /// Adds a key. The keys of a part arrive in ascending order.
     void add(DumpedKey key) throws IOException;
 
     void endPart() throws IOException;

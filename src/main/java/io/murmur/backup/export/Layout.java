@@ -5,19 +5,19 @@ import io.murmur.cluster.namespace.ReplicationProtocol;
 import io.murmur.resp.Reply;
 import java.util.List;
 
-/// The reply to `KV.BACKUP LAYOUT`.
+/// The partitions and namespaces of a cluster, parsed from the reply to `KV.BACKUP LAYOUT`.
 ///
-/// @param replicas the most that a partition has
-/// @param hasFenceBackups whether all members can list fences and raise the counters of tokens
+/// @param replicas the largest number of replicas that a partition has
+/// @param hasFenceBackups whether all members can list fences and raise token counters
 public record Layout(String clusterId, int partitions, int replicas, List<Space> namespaces, boolean hasFenceBackups) {
 
-    /// A namespace.
+    /// A namespace of the cluster.
     ///
-    /// @param settings as `murmur plan namespace` takes them
-    /// @param groups the numbers of its Raft or Paxos groups; none if it is leaderless
+    /// @param settings the settings as `key=value` words, in the form that `murmur plan namespace` accepts
+    /// @param groups the numbers of the namespace's Raft or Paxos groups; empty for a leaderless namespace
     public record Space(String name, List<String> settings, List<Long> groups) {
 
-        /// The value of a setting; empty if the namespace has none of that name.
+        /// Returns the value of a setting, or an empty string if the namespace has no such setting.
         public String setting(String key) {
             return settings.stream()
                     .filter(word -> word.startsWith(key + "="))

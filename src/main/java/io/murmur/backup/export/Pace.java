@@ -6,18 +6,19 @@ import io.murmur.encoding.rdb.DumpedKey;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/// Limits how fast keys are read, and shows the progress. Not thread-safe.
+/// Limits the rate at which a backup or an export reads keys, and displays the progress. Not thread-safe.
 public final class Pace {
 
     private static final double MEBI = 1 << 20;
 
-    /// What a key costs the cluster beside its bytes.
+    /// The number of bytes that is added to the size of each key, to account for the fixed cost of reading a key.
     private static final int KEY_OVERHEAD_BYTES = 100;
 
-    /// After a slow stretch, reading does not exceed the limit for longer than this.
+    /// The longest time for which reading may exceed the limit to catch up after a slow period.
     private static final long BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /// The pause after a huge key is spread over the following pages, so that the cut does not expire.
+    /// The longest single pause. The delay for a huge key is spread over the following pages, so that the leaders
+    /// do not release the consistent cut.
     private static final long PAUSE_MILLIS_MAX = 30_000;
 
     private final double nanosPerByte;
@@ -26,27 +27,28 @@ public final class Pace {
     private long keys;
     private long bytes;
 
-    /// @param mebibytesPerSecond 0 for no limit
+    /// @param mebibytesPerSecond the rate limit; 0 for no limit
     public Pace(double mebibytesPerSecond, ProgressLine progress) {
         this.nanosPerByte = mebibytesPerSecond == 0 ? 0 : 1e9 / (mebibytesPerSecond * MEBI);
         this.progress = progress;
     }
 
+    /// Counts a key, and charges its size against the rate limit.
     void count(DumpedKey key) {
         keys++;
         charge(key);
     }
 
-    /// Counts only the size, as for a fence.
+    /// Charges the size of an entry against the rate limit without counting it as a key. Used for fences.
     void charge(DumpedKey key) {
         long size = (long) key.key().length() + key.payload().length();
         bytes += size;
         dueNanos += (long) ((size + KEY_OVERHEAD_BYTES) * nanosPerByte);
     }
 
-    /// Waits until the next page may be read.
+    /// Updates the progress line, and waits until the rate limit allows the next page to be read.
     ///
-    /// @param hash how far the part has been read
+    /// @param hash the key hash up to which the part has been read
     void beforePage(String namespace, int part, int parts, long hash) throws InterruptedException {
         double share = (part + (hash >>> 1) * 0x1p-63) / parts;
         progress.show(() -> String.format(

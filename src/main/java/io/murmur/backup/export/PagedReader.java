@@ -12,12 +12,16 @@ import io.murmur.resp.Reply;
 import java.io.IOException;
 import java.util.List;
 
-/// Reads a leaderless or `paxos` namespace key by key. Each key is as it was when it was read. Not thread-safe.
+/// Reads a leaderless or `paxos` namespace page by page. The result is not a snapshot: each key has the value from
+/// the moment at which it was read. Not thread-safe.
+///
+/// In a leaderless namespace, a read asks enough replicas to see every acknowledged write. If that keeps failing, the
+/// reader asks fewer replicas, but never fewer than a majority.
 final class PagedReader {
 
     private static final int READS_AT_ONCE = 64;
 
-    /// So long a page is asked of more replicas than a majority, before one fewer will do.
+    /// The number of failed attempts after which a page is read from one replica fewer.
     private static final int ATTEMPTS_PER_QUORUM = 10;
 
     private static final int PAUSE_MILLIS = 500;
@@ -27,12 +31,14 @@ final class PagedReader {
     private final Layout.Space space;
     private final Pace pace;
 
-    /// So many replicas can be left out, and one of the others still has any acknowledged write.
+    /// The number of replicas that a read can skip and still see every acknowledged write. It is the write quorum
+    /// minus one.
     private final int safelyUnasked;
 
+    /// The number of replicas that reads currently skip.
     private int unasked;
 
-    /// The most that were left out so far.
+    /// The highest value that [#unasked] was raised to so far.
     private int unaskedMax;
 
     PagedReader(BackupCalls calls, Layout layout, Layout.Space space, Pace pace) {
@@ -45,7 +51,7 @@ final class PagedReader {
         this.unasked = safelyUnasked;
     }
 
-    /// Whether replicas were missing that may have had the only copy of a write.
+    /// Returns whether a read skipped replicas that may have had the only copy of a write.
     boolean hasMissedReplicas() {
         return unaskedMax > safelyUnasked;
     }
@@ -55,7 +61,8 @@ final class PagedReader {
                 space.groups().isEmpty() ? layout.partitions() : space.groups().size();
         for (int part = 0; part < parts; part++) {
             sink.beginPart(space.name(), part);
-            // A missing node may be back, or may have no replica of this part.
+            // Start each part with the full quorum. An unreachable node may have returned, or may have no replica of
+            // this part.
             unasked = safelyUnasked;
             for (Reply from = Replies.ZERO; from instanceof Reply.Whole(var hash); ) {
                 pace.beforePage(space.name(), part, parts, hash);
@@ -83,7 +90,8 @@ final class PagedReader {
         }
     }
 
-    /// After repeated errors the keys are read one at a time, since they may be too large to be read together.
+    /// Reads one page, with retries. After repeated errors, the node is asked to read one key at a time, because
+    /// the keys may be too large to be read together.
     private Reply page(long part, long hash) throws CommandFailed, InterruptedException {
         Reply reply = calls.attempt("KEYS", space.name(), part, hash, unasked, READS_AT_ONCE);
         for (int attempts = 1; reply instanceof Reply.Failure && asksMoreThanMajority(); attempts++) {

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /// @param streamFormat `old` or `new`; null if the user has not chosen an encoding for streams
 public record RdbExport(@Nullable String streamFormat) {
 
-    /// The oldest Redis that opens each version of the file.
+    /// The oldest Redis release that can open each RDB version.
     private static final Map<Integer, String> REDIS_BY_VERSION = Map.of(9, "5.0", 10, "7.0", 11, "7.2", 12, "7.4");
 
-    /// Writes the file, and returns a summary for the user that follows the name of the file.
+    /// Writes the file. Returns a summary for the user, which the caller prints directly after the file name.
     public String write(ClusterReader cluster, FileChannel channel)
             throws IOException, CommandFailed, InterruptedException {
         RdbFileSink sink = new RdbFileSink(channel, "new".equals(streamFormat));
@@ -35,9 +35,9 @@ public record RdbExport(@Nullable String streamFormat) {
         return String.join("\n", lines) + "\n";
     }
 
-    /// The servers that can read the file.
+    /// Returns a description of the servers that can read the file.
     ///
-    /// @throws CommandFailed if some would crash, and the user has not chosen
+    /// @throws CommandFailed if the file would crash some servers, and the user has not chosen a stream format
     private String serversFor(RdbFileSink sink) throws CommandFailed {
         String usual = "Redis " + REDIS_BY_VERSION.get(sink.version()) + " or later";
         Key stream = sink.versionedStream();

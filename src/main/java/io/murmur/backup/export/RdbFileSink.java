@@ -12,14 +12,14 @@ import java.nio.channels.FileChannel;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Writes keys to an RDB file. Not thread-safe.
+/// A [KeySink] that writes an RDB file, the snapshot format of Redis. Not thread-safe.
 final class RdbFileSink implements KeySink {
 
     private static final int BUFFER_BYTES = 1 << 16;
 
-    /// What was written.
+    /// The numbers of keys written.
     ///
-    /// @param conflicts the keys that had several concurrent values
+    /// @param conflicts the number of keys that had several concurrent values
     record Counts(long keys, long conflicts) {}
 
     private record Mark(
@@ -36,7 +36,7 @@ final class RdbFileSink implements KeySink {
     private @Nullable Key versionedStream;
     private @Nullable Mark mark;
 
-    /// @param hasNewStreams whether streams get the [form][BackLengths] of Redis 8.8 and Valkey 9.1
+    /// @param hasNewStreams whether to write streams in the [encoding][BackLengths] of Redis 8.8 and Valkey 9.1
     RdbFileSink(FileChannel file, boolean hasNewStreams) {
         this.hasNewStreams = hasNewStreams;
         this.file = file;
@@ -91,7 +91,7 @@ final class RdbFileSink implements KeySink {
         }
     }
 
-    /// Ends the file, and syncs it.
+    /// Completes the file, writes its final header, and syncs it to disk.
     Counts finish() throws IOException {
         byte[] header = writer.finish();
         flush();
@@ -101,7 +101,8 @@ final class RdbFileSink implements KeySink {
         return counts;
     }
 
-    /// One of the streams that old and new servers encode differently; null if the file suits both.
+    /// Returns the key of one stream that old and new servers encode differently. Returns null if the file has no
+    /// such stream.
     @Nullable
     Key versionedStream() {
         return versionedStream;

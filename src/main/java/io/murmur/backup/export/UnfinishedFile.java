@@ -12,8 +12,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/// The temporary file of an export. It is deleted when the process ends, also by a signal. After `kill -9` or a power
-/// failure, the next export into the directory deletes it. A lock tells it from the file of a running export.
+/// The temporary file that an export writes before the file gets its final name.
+///
+/// The file is deleted when the process exits, including after a signal. After `kill -9` or a power failure, the next
+/// export into the same directory deletes it. A running export holds a lock on its file, which distinguishes that
+/// file from an abandoned one.
 public final class UnfinishedFile implements AutoCloseable {
 
     private static final String PREFIX = "murmur-export-";
@@ -31,7 +34,8 @@ public final class UnfinishedFile implements AutoCloseable {
         try {
             channel.lock();
         } catch (IOException _) {
-            // The file system has no locks. Then no other export can lock and delete this file either.
+            // The file system does not support locks. Other exports cannot lock the file either, so they will not
+            // delete it.
         }
         channel.write(ByteBuffer.allocate(1), 0);
     }
@@ -48,7 +52,8 @@ public final class UnfinishedFile implements AutoCloseable {
             return;
         }
         try (FileChannel other = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            // An export writes only after it has the lock, so an empty file may have been created just now.
+            // Keep an empty file. Another export may have just created it, and writes to it only after acquiring the
+            // lock.
             if (other.size() > 0 && other.tryLock() != null) {
                 Files.delete(file);
             }
@@ -61,7 +66,7 @@ public final class UnfinishedFile implements AutoCloseable {
         return channel;
     }
 
-    /// Gives the complete file its name in the same directory.
+    /// Atomically renames the completed file to `target`, which must be in the same directory.
     public void moveTo(Path target) throws IOException {
         Files.move(path, target, StandardCopyOption.ATOMIC_MOVE);
         DurableFile.syncFolder(directory);

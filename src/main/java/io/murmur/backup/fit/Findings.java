@@ -8,14 +8,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Counts keys by a reason, and keeps a few names for each reason. Not thread-safe.
+/// Counts keys by the reason for which they are reported, and keeps a few example names for each reason. Not
+/// thread-safe.
 public final class Findings {
 
     public static final int EXAMPLES_MAX = 20;
 
-    /// The keys that have one reason in common.
+    /// The keys that are reported for the same reason.
     ///
-    /// @param examples the first few names
+    /// @param examples the names of the first few keys
     public record Finding(String reason, long count, List<String> examples) {
         public Finding {
             examples = List.copyOf(examples);
@@ -46,12 +47,12 @@ public final class Findings {
         return byReason.isEmpty();
     }
 
-    /// The number of keys, for all reasons together.
+    /// Returns the total number of keys over all reasons.
     public long count() {
         return byReason.values().stream().mapToLong(Finding::count).sum();
     }
 
-    /// Prints findings under a heading, or nothing if there are none.
+    /// Prints findings under a heading. Prints nothing if the list is empty.
     public static void print(String heading, List<Finding> findings, Consumer<String> out) {
         if (!findings.isEmpty()) {
             out.accept(heading);

@@ -20,11 +20,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Decides whether the target cluster can hold a key, and what will be different there. Reasons are the same text for
-/// all keys with the same cause. Limits that a node does not report count with their defaults. Not thread-safe.
+/// Checks whether a key *fits*, which means that the target cluster can store it. Also finds the ways in which the
+/// key will behave differently there. A restore and an import make this check before they write.
+///
+/// All keys with the same cause get the same reason text, so that [Findings] can group them. For a limit that the
+/// node does not report, the check assumes the default. Not thread-safe.
 public final class Fit {
 
-    /// The source of imported keys. The source of a restored key is the protocol of its old namespace.
+    /// The `source` argument for imported keys. For a restored key, `source` is the protocol of its original
+    /// namespace.
     public static final String REDIS = "redis";
 
     private static final int LEADERLESS_ELEMENTS_MAX = 10_000;
@@ -36,14 +40,15 @@ public final class Fit {
     private int longestAccepted = -1;
     private int shortestRefused = Integer.MAX_VALUE;
 
-    /// @param usesNamespaces whether keys may go to other namespaces than the default one
+    /// @param usesNamespaces whether keys may go to namespaces other than the default namespace
     public Fit(TargetCluster cluster, TargetSession session, boolean usesNamespaces) {
         this.cluster = cluster;
         this.session = session;
         this.usesNamespaces = usesNamespaces;
     }
 
-    /// Why no value can be stored under this key; null if one can.
+    /// Returns the reason why no value can be stored under this key, or null if the key's name and database are
+    /// acceptable.
     public @Nullable String againstName(Key key) throws CommandFailed, InterruptedException {
         TargetNamespace namespace = cluster.namespaceOf(key);
         if (key.database() >= cluster.databases()) {
@@ -54,7 +59,8 @@ public final class Fit {
         return isShortEnough(key) ? null : "a key that is longer than murmur.redis.key-bytes-max";
     }
 
-    /// No command tells the limit, so each new length is tried once.
+    /// Returns whether the cluster accepts a key of this length. No command reports the limit, so this method
+    /// probes with `EXISTS` whenever earlier probes do not decide the case.
     private boolean isShortEnough(Key key) throws CommandFailed, InterruptedException {
         int length = key.length() - key.nameAt();
         if (length > longestAccepted && length < shortestRefused) {
@@ -67,7 +73,7 @@ public final class Fit {
         return length <= longestAccepted;
     }
 
-    /// Why the key does not fit; null if it does.
+    /// Returns the reason why the key or its value does not fit, or null if both fit.
     public @Nullable String against(DumpedKey key, String source) throws CommandFailed, InterruptedException {
         String reason = againstName(key.key());
         TargetNamespace namespace = cluster.namespaceOf(key.key());
@@ -77,7 +83,8 @@ public final class Fit {
                 && key.siblings().stream().anyMatch(sibling -> sibling.length() > cluster.valueBytesMax())) {
             return "a sibling that is larger than murmur.redis.value-bytes-max";
         } else if (namespace.isRaft() && source.equals("raft") && key.payload().length() <= cluster.valueBytesMax()) {
-            // Murmur does not compress payloads, so the most common restore needs no decoding.
+            // Murmur does not compress payloads, so the payload length is enough to decide. The most common kind of
+            // restore thus needs no decoding.
             return null;
         }
         try {
@@ -87,7 +94,7 @@ public final class Fit {
         }
     }
 
-    /// The ways in which a key that fits will not work as it did in the source.
+    /// Returns the ways in which a key that fits will behave differently than in the source.
     List<String> differences(DumpedKey key, String source) {
         TargetNamespace namespace = cluster.namespaceOf(key.key());
         boolean hadAllCommands = source.equals(REDIS) || source.equals("raft");

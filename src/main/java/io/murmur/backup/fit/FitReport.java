@@ -7,8 +7,8 @@ import io.murmur.encoding.rdb.DumpedKey;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Counts and names the keys that will not work as they did in the source. Each key counts once: as expired, as unfit,
-/// or as one that is loaded. Not thread-safe.
+/// Checks keys with [Fit], and reports those that will not work as they did in the source. Each key counts in exactly
+/// one category: expired, unfit, or to be loaded. Not thread-safe.
 public final class FitReport {
 
     private final Fit fit;
@@ -18,7 +18,7 @@ public final class FitReport {
     private final Findings different = new Findings();
     private long expired;
 
-    /// @param out prints a line
+    /// @param out prints one line of the report
     public FitReport(Fit fit, FitSettings settings, Consumer<String> out) {
         this.fit = fit;
         this.settings = settings;
@@ -27,7 +27,7 @@ public final class FitReport {
 
     /// Checks a key, and returns whether it would be loaded.
     ///
-    /// @param source the protocol of the namespace that the key had, or [Fit#REDIS]
+    /// @param source the protocol of the key's original namespace, or [Fit#REDIS]
     public boolean add(DumpedKey key, String source) throws CommandFailed, InterruptedException {
         if (Payloads.hasExpired(key)) {
             expired++;
@@ -42,27 +42,28 @@ public final class FitReport {
         return true;
     }
 
-    /// Notes something that cannot be loaded.
+    /// Records a key or another item that cannot be loaded.
     public void addUnfit(String reason, String name) {
         unfit.add(reason, name);
         printName("Does not fit: ", reason, name);
     }
 
-    /// Notes something that will work differently, but does not stop the command.
+    /// Records a key or another item that will work differently. This does not stop the command.
     public void addDifferent(String reason, String name) {
         different.add(reason, name);
         printName("Works differently: ", reason, name);
     }
 
-    /// The full list is printed during the check, because it may not fit into memory.
+    /// Prints a name at once if the user has asked for all names. The full list may not fit into memory, so it
+    /// cannot wait for the end of the check.
     private void printName(String label, String reason, String name) {
         if (settings.namesAll() && !name.isEmpty()) {
             out.accept(label + KeyNames.masked(name) + ": " + reason);
         }
     }
 
-    /// Whether a key that was [added][#add] fits. It decodes the key again only if some key did not fit. An
-    /// expired key passes, so that the loader skips and counts it.
+    /// Returns whether a key that was already [checked][#add] fits. The key is decoded again only if the check
+    /// found any unfit key. Returns true for an expired key, so that the loader skips and counts it.
     public boolean fits(DumpedKey key, String source) throws CommandFailed, InterruptedException {
         return unfit.isEmpty() || Payloads.hasExpired(key) || fit.against(key, source) == null;
     }

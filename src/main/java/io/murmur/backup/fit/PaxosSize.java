@@ -11,19 +11,23 @@ import java.util.IntSummaryStatistics;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Tells whether a key is within the limit of a `paxos` namespace. That limit counts the stored rows, which can be much
-/// larger than the payload. A sorted set, for example, stores each member twice.
+/// Checks whether a key is within the size limit of a `paxos` namespace. The limit applies to the stored rows, which
+/// can be much larger than the `DUMP` payload. For example, a sorted set stores each member twice.
 final class PaxosSize {
 
     private static final int BYTES_MAX = 2 << 20;
-    /// No type stores a string more often, or with more overhead.
+    /// An upper bound on the number of times that any data type stores a string.
     private static final int COPIES_MAX = 8;
 
+    /// An upper bound on the bytes that any data type adds to each string.
     private static final int STRING_OVERHEAD_MAX = 128;
 
     private final Engine engine = new Engine(Integer.MAX_VALUE);
 
-    /// @param strings the lengths of all strings in the value
+    /// Returns whether the key is within the limit. The exact size is computed only if cheap bounds do not decide
+    /// the case.
+    ///
+    /// @param strings statistics on the lengths of all strings in the value
     boolean fits(DumpedKey key, IntSummaryStatistics strings) {
         long most = COPIES_MAX
                         * (strings.getSum() + key.payload().length() + key.key().length())
@@ -32,7 +36,8 @@ final class PaxosSize {
                 || (strings.getSum() <= (long) COPIES_MAX * BYTES_MAX && storedBytes(key) <= BYTES_MAX);
     }
 
-    /// Restores the key in memory, with the code that a node would use.
+    /// Returns the size of the key's rows. To measure it, this method restores the key in memory with the same code
+    /// that a node uses.
     private long storedBytes(DumpedKey key) {
         Workspace rows = new Workspace(_ -> null, System.currentTimeMillis());
         engine.run(

@@ -16,9 +16,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Loads one batch of keys over one session. Most keys take one `RESTORE` or `SET`, or are part of a [StringGroup].
-/// A key with siblings, or one that is too large for a command, is created by a `RESTORE` of its first part, and
-/// completed by further commands. It has a [LoadingMark] until then.
+/// Writes one batch of keys to the cluster over one session. [KeyLoader] creates an instance for each batch.
+///
+/// Most keys need a single `RESTORE` or `SET`, or are written as part of a [StringGroup]. A key that has siblings
+/// (concurrent values), or that is too large for one command, needs several commands. A `RESTORE` creates the key
+/// with its first piece, and further commands add the rest. Until the last command, the key's expiry time is a
+/// [LoadingMark].
 final class BatchLoad {
 
     private static final Reply BUSY = new Reply.Failure("BUSYKEY", "");
@@ -31,7 +34,7 @@ final class BatchLoad {
     private final boolean replaces;
     private final Tally tally;
 
-    /// The keys that were not written because they exist.
+    /// The keys that were not written because the cluster already has them.
     private final List<DumpedKey> existing = new ArrayList<>();
 
     BatchLoad(TargetCluster cluster, TargetSession session, boolean replaces, Tally tally) {
@@ -73,6 +76,8 @@ final class BatchLoad {
         removeUnfinished(expired);
     }
 
+    /// Compares the keys that already exist with the source, and loads again those that an interrupted run left
+    /// incomplete.
     private void compareExisting() throws CommandFailed, InterruptedException {
         List<ExistingKeys.State> states = new ExistingKeys(cluster, session).compare(existing);
         for (int i = 0; i < existing.size(); i++) {
@@ -85,7 +90,8 @@ final class BatchLoad {
         }
     }
 
-    /// A key can expire between an interrupted run and this one. Its first part would then stay forever.
+    /// Counts the expired keys, and deletes any incomplete value that an interrupted run left for them. Such a
+    /// value has a [LoadingMark] instead of its real expiry time, so it would otherwise stay forever.
     private void removeUnfinished(List<DumpedKey> expired) throws CommandFailed, InterruptedException {
         ExistingKeys found = new ExistingKeys(cluster, session);
         List<DumpedKey> marked = found.marked(expired);
@@ -101,7 +107,8 @@ final class BatchLoad {
         }
     }
 
-    /// A transaction is one entry of the Raft log, which costs the cluster less than an entry for each key.
+    /// Loads keys in one transaction, or one by one if the transaction fails. A transaction is a single Raft log
+    /// entry, which is cheaper than an entry for each key.
     private void loadInTransaction(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
         if (session.transaction(keys.stream().map(this::restoreOf).toList()) instanceof Reply.Listing(var replies)) {
             for (int i = 0; i < keys.size(); i++) {
@@ -112,7 +119,8 @@ final class BatchLoad {
         }
     }
 
-    /// If a group is not written, a command for each of its keys finds out which of them is the reason.
+    /// Writes each group with one command. If a group is rejected, its keys are written one by one to find the key
+    /// that caused the rejection.
     private void loadGroups(List<StringGroup> groups) throws CommandFailed, InterruptedException {
         List<TargetSession.Answer> answers =
                 session.sendAll(groups.stream().map(StringGroup::command).toList());
@@ -126,7 +134,9 @@ final class BatchLoad {
         }
     }
 
-    /// @param isRepeated whether an earlier command may have written these keys
+    /// Writes each key with its own command.
+    ///
+    /// @param isRepeated whether an earlier attempt may already have written these keys
     private void loadEach(List<DumpedKey> keys, boolean isRepeated) throws CommandFailed, InterruptedException {
         List<TargetSession.Answer> answers =
                 session.sendAll(keys.stream().map(this::restoreOf).toList());
@@ -148,7 +158,8 @@ final class BatchLoad {
         return cluster.namespaceOf(key.key()).isLeaderless();
     }
 
-    /// The value of a string in a `raft` namespace, if it fits into one argument; otherwise null.
+    /// Returns the value if `SET` can write the key: it must be a string in a `raft` namespace, and fit into one
+    /// argument. Otherwise returns null.
     private @Nullable Value textForSet(DumpedKey key) {
         return cluster.namespaceOf(key.key()).isRaft()
                         && key.payload().length() <= cluster.valueBytesMax()
@@ -170,7 +181,8 @@ final class BatchLoad {
                 : TargetCommand.on(key.key(), "RESTORE", end, key.payload(), "ABSTTL");
     }
 
-    /// A `SET` costs the leader less than a `RESTORE`. It returns nil where that returns `BUSYKEY`.
+    /// Returns the `SET` command for a string. `SET` is cheaper for the leader than `RESTORE`. For an existing key,
+    /// it replies with nil where `RESTORE` replies with `BUSYKEY`.
     private TargetCommand setOf(DumpedKey key, Value text) {
         List<Object> arguments = new ArrayList<>(List.of(text));
         if (!replaces) {
@@ -187,7 +199,9 @@ final class BatchLoad {
         return settled(key, answer.reply(), answer.isRepeated());
     }
 
-    /// After a lost reply, `BUSYKEY` can be about the key that the first attempt has written. Its value tells.
+    /// Returns the effective reply to a write that may have been retried. After a lost reply, `BUSYKEY` may refer
+    /// to the key that the first attempt wrote. The write counts as successful if the stored value equals the value
+    /// to load.
     private Reply settled(DumpedKey key, Reply received, boolean isRepeated)
             throws CommandFailed, InterruptedException {
         Reply reply = received instanceof Reply.Null ? BUSY : received;
@@ -198,7 +212,8 @@ final class BatchLoad {
         if (!isOwn) {
             return reply;
         }
-        // In earlier releases, a leaderless collection gets its expiry time in a second step, which may be missing.
+        // Nodes of earlier releases set the expiry time of a leaderless collection in a second step, which may not
+        // have happened.
         return isLeaderless(key) && key.expiresAt() != DumpedKey.NEVER ? setExpiry(key) : Replies.OK;
     }
 
@@ -217,14 +232,16 @@ final class BatchLoad {
         return reply instanceof Reply.Failure failure && failure.code().equals(code);
     }
 
-    /// A node reports some limits of one command as a plain `ERR`. Any other error comes again with the first piece.
+    /// Returns whether a rejected key may be accepted in several pieces. A node reports some size limits as a plain
+    /// `ERR`, so that code qualifies too. If the error had another cause, the first piece fails with it again.
     private boolean mayFitInPieces(DumpedKey key, Reply reply) {
         return (hasCode(reply, "TOOLARGE") || hasCode(reply, "ERR"))
                 && (cluster.namespaceOf(key.key()).isRaft()
                         || Payloads.isLargerThan(key.payload().bytes(), cluster.valueBytesMax()));
     }
 
-    /// A write whose context is empty replaces no value. `GET` shows the newest one, so the payload comes last.
+    /// Loads a string with concurrent values. Each value is written with an empty context, so that it replaces no
+    /// other value. `GET` returns the newest value, so the value that the source showed is written last.
     private Reply loadWithSiblings(DumpedKey key) throws CommandFailed, InterruptedException {
         if (!(Payloads.contentOrNull(key.payload().bytes()) instanceof Content.Text(var shown))) {
             return restore(key);
@@ -265,7 +282,7 @@ final class BatchLoad {
                     .findFirst()
                     .orElse(reply);
             if (reply instanceof Reply.Failure) {
-                // A part of a value must not pass for the whole.
+                // Delete the key, so that clients do not mistake the partial value for the complete one.
                 session.send(TargetCommand.on(key.key(), "DEL"));
                 return reply;
             }
@@ -273,7 +290,8 @@ final class BatchLoad {
         return setExpiry(key);
     }
 
-    /// The commands for the pieces of leaderless types are safe to execute twice.
+    /// Sends the commands of one piece in order. The commands for leaderless types are idempotent, so they can
+    /// simply be retried. All others use `KV.ONCE`.
     private Reply sendEach(List<TargetCommand> commands, boolean isLeaderless)
             throws CommandFailed, InterruptedException {
         List<Reply> replies = new ArrayList<>();

@@ -14,25 +14,27 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/// Compares keys with those of the same names in the cluster. Their databases must be selectable.
+/// Compares keys from a backup or an import with the keys of the same names in the cluster. The databases of the keys
+/// must be enabled in the cluster.
 public record ExistingKeys(TargetCluster cluster, TargetSession session) {
 
     private static final long NO_KEY = -2;
     private static final long NO_EXPIRY = -1;
 
-    /// What the cluster has under the name of a key.
+    /// The result of comparing one key with the cluster.
     public enum State {
         ABSENT,
         EQUAL,
         OTHER_VALUE,
         OTHER_EXPIRY,
-        /// An interrupted load has left a part of the value, see [LoadingMark].
+        /// An interrupted load left only a part of the value. See [LoadingMark].
         UNFINISHED,
-        /// The same, but the key also has data that loading it again would destroy.
+        /// An interrupted load left a part of the value, and the key also has other data that loading it again
+        /// would destroy.
         UNFINISHED_AND_CHANGED
     }
 
-    /// The state of each key, in the same order.
+    /// Returns the state of each key, in the order of `keys`.
     public List<State> compare(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
         List<Long> times = expiryTimes(keys);
         Set<Key> equal = withEqualValues(IntStream.range(0, keys.size())
@@ -47,7 +49,7 @@ public record ExistingKeys(TargetCluster cluster, TargetSession session) {
         return states;
     }
 
-    /// Those of the keys that have a [LoadingMark] in the cluster.
+    /// Returns the keys whose expiry time in the cluster is a [LoadingMark].
     List<DumpedKey> marked(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
         List<Long> times = expiryTimes(keys);
         return IntStream.range(0, keys.size())
@@ -110,14 +112,15 @@ public record ExistingKeys(TargetCluster cluster, TargetSession session) {
         return equal;
     }
 
-    /// This avoids a `DUMP` of a key that has grown large in the cluster.
+    /// Returns the keys whose value may be equal, judging by its length. Comparing lengths first avoids a `DUMP` of
+    /// a key that has grown large in the cluster.
     private List<DumpedKey> withEqualLengths(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
         List<DumpedKey> equal = new ArrayList<>();
         List<DumpedKey> asked = new ArrayList<>();
         List<LargeValues.Length> lengths = new ArrayList<>();
         for (DumpedKey key : keys) {
             Content content = Payloads.contentOrNull(key.payload().bytes());
-            // The length of a HyperLogLog depends on its encoding.
+            // Skip the length check for a HyperLogLog, because its length depends on its encoding.
             if (content == null
                     || (content instanceof Content.Text(var text) && RedisForm.read(text.bytes()) != null)) {
                 equal.add(key);

@@ -10,12 +10,12 @@ import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import java.util.List;
 
-/// The highest fencing token that a key has seen. The key need not exist.
+/// The highest fencing token that a key has seen. A key can have a fence without having a value.
 ///
-/// Archives and the [KeyLoader] handle a fence as a [DumpedKey] whose payload is the token.
+/// Archives and the [KeyLoader] represent a fence as a [DumpedKey] whose payload is the token.
 public record Fence(Key key, long token) {
 
-    /// The reverse of [#asEntry].
+    /// Decodes a fence that [#asEntry] has encoded.
     public static Fence of(DumpedKey entry) {
         return new Fence(entry.key(), new BytesReader(entry.payload().bytes()).varint());
     }
@@ -27,7 +27,8 @@ public record Fence(Key key, long token) {
                 Value.ofOwned(new BytesWriter(Long.BYTES).varint(token).toByteArray()));
     }
 
-    /// Raises fences with fenced reads, which never lower one.
+    /// Raises the fences in the cluster to the given tokens. It sends a fenced read for each key, which never
+    /// lowers a fence.
     static void raise(List<DumpedKey> entries, TargetSession session, Tally tally)
             throws CommandFailed, InterruptedException {
         List<TargetSession.Answer> answers = session.sendAll(entries.stream()

@@ -15,18 +15,23 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Loads a stream of keys into a cluster, in batches over several connections. Keys are not loaded in order, so a key
-/// must not be added twice without a [#finish] in between. One thread adds keys; any thread may ask for [#progress].
+/// Loads a stream of keys into a cluster, in batches over several connections. A restore and an import write their
+/// keys through this class.
+///
+/// Batches run concurrently, so keys are not loaded in order. The same key must therefore not be added twice without
+/// a call of [#finish] in between. Only one thread may add keys, but any thread may call [#progress].
 public final class KeyLoader implements AutoCloseable {
 
-    /// A larger batch waits until it is the only one.
+    /// The limit on the total size of the batches in flight. A batch that exceeds it waits until no other batch is
+    /// in flight.
     private static final int BYTES_IN_FLIGHT = 4 << 20;
 
     /// Collects the keys for one connection.
     private static final class Batch {
 
         private final int keysMax;
-        /// Its part of the bytes in flight. Each batch takes at least so many, which limits the connections.
+        /// The batch's share of [#BYTES_IN_FLIGHT]. Every batch reserves at least this many bytes, which limits
+        /// the number of connections.
         private final int share;
 
         private final List<DumpedKey> keys = new ArrayList<>();
@@ -37,11 +42,11 @@ public final class KeyLoader implements AutoCloseable {
             this.share = BYTES_IN_FLIGHT / connections;
         }
 
-        /// Returns whether the batch is full.
+        /// Adds a key, and returns whether the batch is full.
         boolean add(DumpedKey key) {
             keys.add(key);
             byte[] payload = key.payload().bytes();
-            // Strings are sent without compression.
+            // Count the uncompressed size of a string, because strings are sent uncompressed.
             bytes += key.key().length()
                     + (DumpWriter.isText(payload) ? Payloads.unpackedBytes(payload) : payload.length);
             key.siblings().forEach(sibling -> bytes += sibling.length());
@@ -55,10 +60,12 @@ public final class KeyLoader implements AutoCloseable {
                 throws CommandFailed, InterruptedException;
     }
 
-    /// A Raft leader commits a whole pipeline at once.
+    /// The pending batch for `raft` namespaces. It is large, because a Raft leader commits a whole pipeline at
+    /// once.
     private final Batch pipelined = new Batch(512, 8);
 
-    /// The other protocols execute one `RESTORE` of a connection at a time, so they need many connections.
+    /// The pending batch for all other namespaces. Their protocols execute only one `RESTORE` at a time per
+    /// connection, so they need small batches and many connections.
     private final Batch sequential = new Batch(32, 128);
 
     private final TargetCluster cluster;
@@ -70,15 +77,17 @@ public final class KeyLoader implements AutoCloseable {
     private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
     private int sessions;
 
-    /// The node of the newest session, so that the next one does not wait for a dead node again; -1 after a refusal.
+    /// The index of the node that accepted the newest session. The next session starts there, so that it does not
+    /// wait for a dead node again. The value is -1 once no node has accepted a new session.
     private int node;
 
-    /// @param replaces whether keys that exist are overwritten
+    /// @param replaces whether to overwrite keys that already exist
     public KeyLoader(TargetCluster cluster, boolean replaces) {
         this(cluster, replaces, (_, _) -> {});
     }
 
-    /// @param skipped gets each key that is left alone because it exists, from one thread at a time
+    /// @param replaces whether to overwrite keys that already exist
+    /// @param skipped receives each key that is skipped because it exists. It is called by one thread at a time.
     public KeyLoader(TargetCluster cluster, boolean replaces, BiConsumer<Key, ExistingKeys.State> skipped) {
         this(
                 cluster,
@@ -92,15 +101,16 @@ public final class KeyLoader implements AutoCloseable {
         this.writer = writer;
     }
 
-    /// A loader that takes [Fence#asEntry]. A fence that is higher in the cluster stays, and counts as existing.
+    /// Returns a loader for fences in the form of [Fence#asEntry]. A fence that is already higher in the cluster
+    /// stays unchanged, and counts as an existing key.
     public static KeyLoader ofFences(TargetCluster cluster) {
         return new KeyLoader(cluster, new Tally((_, _) -> {}), Fence::raise);
     }
 
-    /// Queues a key, and waits while too many are in flight. A key whose expiry time has passed by the clock of this
-    /// machine is skipped, and replaces nothing.
+    /// Queues a key. Blocks while too many bytes are in flight. If the key has expired according to this machine's
+    /// clock, it is skipped and replaces nothing.
     ///
-    /// @throws CommandFailed if loading cannot go on, see [TargetSession]
+    /// @throws CommandFailed if loading cannot continue. See [TargetSession] for the causes.
     public void add(DumpedKey key) throws CommandFailed, InterruptedException {
         if (key.key().database() < cluster.databases()) {
             Batch batch = cluster.namespaceOf(key.key()).isRaft() ? pipelined : sequential;
@@ -137,12 +147,13 @@ public final class KeyLoader implements AutoCloseable {
         });
     }
 
-    /// Adds sessions while all are busy, until the cluster refuses one because of `connections-max`.
+    /// Returns a session for the next batch. If all sessions are busy, this method opens another one. Once the
+    /// cluster rejects a connection because of `connections-max`, it waits for an idle session instead.
     private TargetSession nextSession() throws InterruptedException {
         if (idle.isEmpty() && node >= 0) {
             TargetSession added = cluster.session();
             node = added.connect(node);
-            // The first session is needed in any case. It retries, and reports the error.
+            // Use the first session even if it could not connect. It will retry, and report the error.
             if (sessions++ == 0 || node >= 0) {
                 return added;
             }
@@ -158,14 +169,14 @@ public final class KeyLoader implements AutoCloseable {
         }
     }
 
-    /// What has been done so far.
+    /// Returns the counts so far.
     public LoadResult progress() {
         return tally.result();
     }
 
-    /// Waits until all keys that were added are loaded. More can be added afterwards.
+    /// Waits until all added keys are loaded. More keys can be added afterwards.
     ///
-    /// @throws CommandFailed if loading cannot go on, see [TargetSession]
+    /// @throws CommandFailed if loading cannot continue. See [TargetSession] for the causes.
     public LoadResult finish() throws CommandFailed, InterruptedException {
         dispatch(pipelined);
         dispatch(sequential);
@@ -175,7 +186,7 @@ public final class KeyLoader implements AutoCloseable {
         return tally.result();
     }
 
-    /// Abandons the keys that are not loaded yet.
+    /// Closes the sessions, and abandons the keys that are not loaded yet.
     @Override
     public void close() {
         threads.shutdownNow();

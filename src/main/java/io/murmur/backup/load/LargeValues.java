@@ -18,13 +18,17 @@ import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Compares values with those in the cluster without fetching them at once.
+/// Compares a value with the value in the cluster page by page, so that a large value need not be fetched in one
+/// reply.
 public record LargeValues(TargetSession session) {
 
     private static final int PAGE_BYTES = 1 << 20;
     private static final int PAGE_ELEMENTS = 500;
 
-    /// The command that returns the number of elements or bytes of a value, and its reply if the value is complete.
+    /// A length check for a value.
+    ///
+    /// @param query the command that returns the number of elements or bytes
+    /// @param expected the reply to `query` if the cluster has the complete value
     record Length(TargetCommand query, int expected) {}
 
     static Length lengthOf(Key key, Content content) {
@@ -46,7 +50,8 @@ public record LargeValues(TargetSession session) {
         };
     }
 
-    /// By how many elements or bytes the value in the cluster is shorter; empty if it has another type.
+    /// Returns the number of elements or bytes by which the cluster's value is shorter than `content`. Returns an
+    /// empty result if the cluster's value has another type.
     public OptionalLong missingLength(Key key, Content content) throws CommandFailed, InterruptedException {
         Length length = lengthOf(key, content);
         return session.send(length.query()) instanceof Reply.Whole(var found)
@@ -54,7 +59,7 @@ public record LargeValues(TargetSession session) {
                 : OptionalLong.empty();
     }
 
-    /// Whether each element or byte in the cluster is also in this value, and at the same place.
+    /// Returns whether every element or byte of the cluster's value is also in `content`, at the same position.
     boolean holdsOnlyPartsOf(Key key, Content content) throws CommandFailed, InterruptedException {
         long shared = switch (content) {
             case Content.Text(var text) -> sharedBytes(key, text.bytes());
@@ -75,11 +80,12 @@ public record LargeValues(TargetSession session) {
                         LargeValues::isEntry);
             case Content.Unserved _ -> 0;
         };
-        // The length is read last, because fields can expire meanwhile.
+        // Read the length last, because hash fields can expire during the comparison.
         return session.send(lengthOf(key, content).query()) instanceof Reply.Whole(var length) && length <= shared;
     }
 
-    /// Whether a value of the same length is equal. Of a stream's consumer groups, it compares only the number.
+    /// Returns whether the cluster's value equals `content`. The caller must already know that their lengths are
+    /// equal. For the consumer groups of a stream, only their number is compared.
     boolean isEqual(Key key, Content content) throws CommandFailed, InterruptedException {
         if (!holdsOnlyPartsOf(key, content)) {
             return false;
@@ -135,9 +141,10 @@ public record LargeValues(TargetSession session) {
                 });
     }
 
-    /// Counts the elements that the cluster has.
+    /// Returns how many of the elements the cluster's value contains.
     ///
-    /// @param query the command that returns a reply for each element of a page, from its position and its elements
+    /// @param query builds the command for a page from the page's offset and elements. The command must return one
+    ///     reply for each element.
     private <T> long shared(
             List<T> elements,
             ToIntFunction<T> bytesOf,

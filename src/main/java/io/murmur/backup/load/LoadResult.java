@@ -2,15 +2,16 @@ package io.murmur.backup.load;
 
 import java.util.List;
 
-/// What a [KeyLoader] has done with the keys that it was given.
+/// The outcome of loading keys with a [KeyLoader].
 ///
-/// @param loaded keys that were written
-/// @param existed keys that were left alone because they exist
-/// @param expired keys whose expiry time had passed
-/// @param refused keys that the cluster did not take
-/// @param withoutSiblings loaded keys that lost their siblings, because their namespace has a leader
-/// @param bytes the size of the loaded payloads
-/// @param refusals the first hundred refused keys
+/// @param loaded the number of keys that were written
+/// @param existed the number of keys that were skipped because the cluster already had them
+/// @param expired the number of keys whose expiry time had passed
+/// @param refused the number of keys that the cluster rejected
+/// @param withoutSiblings the number of loaded keys that lost their siblings, because only leaderless namespaces keep
+///     concurrent values
+/// @param bytes the total size of the loaded payloads
+/// @param refusals the first hundred rejected keys
 public record LoadResult(
         long loaded,
         long existed,
@@ -20,10 +21,10 @@ public record LoadResult(
         long bytes,
         List<Refusal> refusals) {
 
-    /// A key that was not loaded, and why.
+    /// A key that the cluster rejected, with the reason.
     public record Refusal(String key, String reason) {
 
-        /// The key and the reason, as a line for a terminal.
+        /// Returns the key and the reason as one line that is safe to print.
         public String printable() {
             return KeyNames.printable(key) + ": " + KeyNames.masked(reason);
         }
@@ -33,7 +34,7 @@ public record LoadResult(
         refusals = List.copyOf(refusals);
     }
 
-    /// The number of keys, whatever became of them.
+    /// Returns the total number of keys, regardless of their outcome.
     public long keys() {
         return loaded + existed + expired + refused;
     }

@@ -2,31 +2,36 @@ package io.murmur.backup.load;
 
 import io.murmur.encoding.rdb.DumpedKey;
 
-/// The expiry time that a key has while several commands load it. The first command sets it, and the last one replaces
-/// it with the real time. A later run can thus tell a key that was left unfinished from one that a client has changed.
+/// A special expiry time that marks a key as incomplete while several commands load it. The first command sets the
+/// mark, and the last command replaces it with the real expiry time. After an interruption, the next run uses the
+/// mark to distinguish an incomplete key from a key that a client has changed.
 final class LoadingMark {
 
-    /// A time in the year 8765.
+    /// The usual mark: a time in the year 8765.
     private static final long FAR_MILLIS = 214_444_444_444_444L;
 
+    /// The distance by which the mark of an expiring leaderless key precedes the real expiry time.
     private static final long EARLIER_MILLIS = 1_009;
 
-    /// Siblings can only get a relative time, so their mark is off by the latency and by the difference of the clocks.
+    /// The tolerance for the mark of a key with siblings. A sibling can be written only with a relative expiry
+    /// time, so network latency and clock skew shift its mark.
     private static final long NEAR_TOLERANCE_MILLIS = 5_000;
 
     private static final long FAR_TOLERANCE_MILLIS = 86_400_000;
 
     private LoadingMark() {}
 
-    /// A leaderless key that expires gets a time just before its real one. A failed replica can return with a write
-    /// that the last command has not seen, and that write must expire too.
+    /// Returns the mark for a key.
+    ///
+    /// A leaderless key that expires is marked with a time shortly before its real expiry time. The reason is that
+    /// a failed replica can return with a write that the last command did not see, and that write must expire too.
     static long of(DumpedKey key, TargetNamespace namespace) {
         return namespace.isLeaderless() && key.expiresAt() != DumpedKey.NEVER
                 ? key.expiresAt() - EARLIER_MILLIS
                 : FAR_MILLIS;
     }
 
-    /// Whether the expiry time that a key has in the cluster is a mark.
+    /// Returns whether `found`, the key's expiry time in the cluster, is a mark.
     static boolean matches(long found, DumpedKey key, TargetNamespace namespace) {
         long tolerance = key.siblings().isEmpty() ? 0 : NEAR_TOLERANCE_MILLIS;
         return found != key.expiresAt()

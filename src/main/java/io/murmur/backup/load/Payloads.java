@@ -21,10 +21,11 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// Decodes and compares `DUMP` payloads within the heap of this process.
+/// Decodes and compares `DUMP` payloads. Decoding is limited to values that fit into the heap of this process.
 public final class Payloads {
 
-    /// What a decoded element takes besides its bytes, with room for a second copy.
+    /// The heap space that a decoded element needs in addition to its bytes. It allows for a second copy of the
+    /// element.
     private static final int ELEMENT_HEAP_BYTES = 256;
 
     private static final int SMALL_BYTES = 256;
@@ -34,14 +35,16 @@ public final class Payloads {
 
     private Payloads() {}
 
-    /// The size of the largest value that this process can handle. It holds several copies of it.
+    /// Returns the size of the largest value that this process can handle. It is a fraction of the heap, because
+    /// the process holds several copies of a value.
     public static int bytesMax() {
         return Math.clamp(Runtime.getRuntime().maxMemory() / 6, 1, 1 << 30);
     }
 
     /// Decodes a payload.
     ///
-    /// @throws MalformedBytes if it is damaged, too large for the heap, or of a type that Murmur does not have
+    /// @throws MalformedBytes if the payload is damaged, too large for the heap, or of a type that Murmur does not
+    ///     support
     public static Content content(byte[] payload) {
         Content content;
         try {
@@ -58,7 +61,7 @@ public final class Payloads {
         return content;
     }
 
-    /// Decodes a payload; null where [#content] fails.
+    /// Decodes a payload. Returns null in the cases in which [#content] throws.
     public static @Nullable Content contentOrNull(byte[] payload) {
         try {
             return content(payload);
@@ -67,25 +70,25 @@ public final class Payloads {
         }
     }
 
-    /// Whether the strings of a payload are larger than a limit once they are decompressed.
+    /// Returns whether the decompressed strings of a payload exceed the given size.
     static boolean isLargerThan(byte[] payload, int bytes) {
         return DumpReader.exceeds(payload, new DumpLimits(bytes, LIMITS.elementsMax()));
     }
 
-    /// About the size of a payload without compression, which can be 90 times its length. It is meant for batches, so
-    /// small payloads are not decoded.
+    /// Estimates the uncompressed size of a payload, which can be 90 times its length. The estimate serves to size
+    /// batches, so small payloads are not decoded.
     public static long unpackedBytes(byte[] payload) {
         return payload.length < SMALL_BYTES
                 ? payload.length
                 : Math.max(payload.length, DumpReader.unpackedBytes(payload, LIMITS));
     }
 
-    /// See [DumpReader#losses].
+    /// Describes the data that is lost when Murmur reads the payload. See [DumpReader#losses].
     public static List<String> losses(byte[] payload) {
         return DumpReader.losses(payload, LIMITS);
     }
 
-    /// Whether the key, or every field of it, has expired by the clock of this machine.
+    /// Returns whether the key, or every field of it, has expired according to this machine's clock.
     public static boolean hasExpired(DumpedKey key) {
         long now = System.currentTimeMillis();
         return key.expiresAt() <= now
@@ -95,7 +98,7 @@ public final class Payloads {
                         && Collections.max(ends.values()) <= now);
     }
 
-    /// Whether two payloads hold the same value, in whichever encodings.
+    /// Returns whether two payloads hold the same value, regardless of their encodings.
     public static boolean haveSameContent(byte[] one, byte[] other) {
         if (Arrays.equals(one, other)) {
             return true;
@@ -111,7 +114,8 @@ public final class Payloads {
         return first != null && second != null && withoutExpired(first).equals(withoutExpired(second));
     }
 
-    /// Redis does not replicate when a consumer was last seen, and infers the count of entries read in several ways.
+    /// Clears the parts of a stream that cannot be compared. Redis does not replicate the time at which a consumer
+    /// was last seen, and it infers a group's count of read entries in several ways.
     private static StreamContent withoutConsumerTimes(StreamContent stream) {
         List<StreamContent.Group> groups = stream.groups().stream()
                 .map(group -> new StreamContent.Group(
@@ -126,7 +130,8 @@ public final class Payloads {
                 stream.entries(), stream.lastId(), stream.deletedIdMax(), stream.entriesAdded(), groups);
     }
 
-    /// A payload can have fields that have expired but are not deleted yet.
+    /// Removes the hash fields that have expired. A payload can still contain such fields if they were not deleted
+    /// yet.
     static Content withoutExpired(Content content) {
         if (!(content instanceof Content.ExpiringHash(var held, var expiresAt))) {
             return content;
@@ -139,7 +144,8 @@ public final class Payloads {
         return ends.isEmpty() ? new Content.Elements(KeyType.HASH, fields) : new Content.ExpiringHash(fields, ends);
     }
 
-    /// A HyperLogLog has two encodings, and Redis caches its count in it.
+    /// Returns whether two strings are HyperLogLogs with equal registers. Their bytes can still differ, because a
+    /// HyperLogLog has two encodings and Redis caches the count in it.
     private static boolean haveSameRegisters(byte[] one, byte[] other) {
         HyperLogLog registers = RedisForm.read(one);
         return registers != null && Objects.equals(registers, RedisForm.read(other));

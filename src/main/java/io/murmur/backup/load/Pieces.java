@@ -20,7 +20,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/// Splits a value that is too large for one command: into a first part for `RESTORE`, and commands that add the rest.
+/// Splits a value that is too large for one command into pieces. The first piece is a small value for `RESTORE`. Each
+/// further piece is a list of commands that add to the value.
 final class Pieces {
 
     private static final int PIECE_BYTES = 1 << 20;
@@ -31,7 +32,7 @@ final class Pieces {
     private final Content first;
     private final Iterator<TargetCommand> rest;
 
-    /// @param valueBytesMax the size of the largest argument
+    /// @param valueBytesMax the largest command argument that the cluster accepts, in bytes
     Pieces(Key key, Content content, int valueBytesMax) {
         this.key = key;
         this.first = firstOf(content);
@@ -45,12 +46,14 @@ final class Pieces {
         };
     }
 
-    /// The value that creates the key: an empty string, or the first element of a collection.
+    /// Returns the value that creates the key: an empty string, the first element of a collection, or a stream with
+    /// only its consumer groups.
     Content first() {
         return first;
     }
 
-    /// The next commands, which fit into one transaction; none at the end.
+    /// Returns the commands of the next piece, which fit into one transaction. Returns an empty list after the last
+    /// piece.
     List<TargetCommand> next() {
         List<TargetCommand> piece = new ArrayList<>();
         for (long bytes = 0; rest.hasNext() && bytes < PIECE_BYTES && piece.size() < PIECE_COMMANDS; ) {
@@ -71,7 +74,8 @@ final class Pieces {
                 yield new Content.Elements(elements.type(), held);
             }
             case Content.ExpiringHash hash -> firstOf(new Content.Elements(KeyType.HASH, hash.held()));
-            // No command can create a pending entry that was deleted, or set the times of a consumer.
+            // The consumer groups must be part of the RESTORE. No other command can create a pending entry for a
+            // deleted message, or set the times of a consumer.
             case StreamContent stream -> {
                 StreamId zero = new StreamId(0, 0);
                 yield new StreamContent(List.of(), zero, zero, 0, stream.groups());
@@ -112,7 +116,7 @@ final class Pieces {
         return Value.of(new Reply.Real(Double.longBitsToDouble(new BytesReader(bits.bytes()).i64())).text());
     }
 
-    /// Commands that add all elements but the first.
+    /// Returns the commands that add all elements except the first, which [#first] already contains.
     private <T> Iterator<TargetCommand> chunks(String command, Iterator<T> elements, Function<T, List<Value>> words) {
         elements.next();
         return new Iterator<>() {

@@ -4,8 +4,8 @@ import java.io.PrintWriter;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/// Shows how far a long command is: as one line that changes on a terminal, and otherwise as a new line every ten
-/// seconds. Thread-safe.
+/// Displays the progress of a long-running command. On a terminal, it redraws a single line. Otherwise it prints a
+/// new line every ten seconds. Thread-safe.
 public final class ProgressLine {
 
     private static final String CLEAR_LINE = "\r\u001b[K";
@@ -21,7 +21,8 @@ public final class ProgressLine {
         this.isTerminal = isTerminal;
     }
 
-    /// Shows the text unless one was shown a moment ago. It is cheap enough to be called for every key.
+    /// Displays the text, unless the previous update was too recent. This method is cheap enough to call for every
+    /// key.
     public synchronized void show(Supplier<String> text) {
         long now = System.nanoTime();
         if (now - shownNanos >= (isTerminal ? TERMINAL_NANOS : LOG_NANOS)) {
@@ -31,14 +32,14 @@ public final class ProgressLine {
         }
     }
 
-    /// Prints a line that stays.
+    /// Prints a permanent line, which later updates do not overwrite.
     public synchronized void say(String line) {
         clear();
         out.println(line);
         out.flush();
     }
 
-    /// Removes the line from a terminal. Call it before anything else is printed.
+    /// Removes the progress line from the terminal. Must be called before any other output is printed.
     public synchronized void clear() {
         out.print(isTerminal ? CLEAR_LINE : "");
         out.flush();

@@ -6,11 +6,11 @@ import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Strings that one command can write, which costs the cluster much less than a command for each. They have no expiry
-/// time, and share a database and a Raft group.
+/// A set of strings that one `MSET` or `MSETNX` writes, which is much cheaper for the cluster than a command for each
+/// string. The strings must have no expiry time, and must belong to the same database and Raft group.
 final class StringGroup {
 
-    /// What the strings of a group have in common.
+    /// The database and namespace that all strings of a group share.
     record Scope(int database, TargetNamespace namespace) {}
 
     private final List<DumpedKey> keys = new ArrayList<>();
@@ -30,7 +30,8 @@ final class StringGroup {
         return keys;
     }
 
-    /// Writes all strings or none. It returns 0 if a key exists that must not be replaced.
+    /// Returns the command, which writes either all strings or none. Its reply is 0 if one of the keys exists and
+    /// must not be replaced.
     TargetCommand command() {
         return new TargetCommand(keys.getFirst().key().database(), Words.requestOf(words));
     }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/// Counts what becomes of keys. Thread-safe.
+/// Counts the outcomes of the keys that a [KeyLoader] processes, and produces the [LoadResult]. Thread-safe.
 final class Tally {
 
     private static final int NAMES_MAX = 100;

@@ -18,10 +18,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The cluster that keys are loaded into: its plain ports, namespaces and limits. Immutable.
+/// Describes the cluster that a restore, import, backup or export works with: its addresses, namespaces and limits.
+/// It also creates sessions.
+///
+/// Sessions connect to the *plain ports*, on which each node behaves like a single Redis server with all keys.
+/// Immutable.
 public final class TargetCluster {
 
-    /// The smallest default of `murmur.redis.value-bytes-max`, for a user who may not ask for the setting.
+    /// The value limit to assume if the user is not allowed to query it. It is the smallest default of
+    /// `murmur.redis.value-bytes-max`.
     private static final int VALUE_BYTES_ASSUMED = 4 << 20;
 
     private final List<Address> ports;
@@ -47,9 +52,9 @@ public final class TargetCluster {
         this.valueBytesMax = (int) Words.number(Words.field(limit, "proto-max-bulk-len"), VALUE_BYTES_ASSUMED);
     }
 
-    /// The cluster of a node, with the login and the timeout of that client.
+    /// Discovers the cluster that a node belongs to. Sessions use the login and the timeout of the given client.
     ///
-    /// @param warnings gets a sentence if commands may have to wait
+    /// @param warnings receives a warning if the node's disk is full, because commands may then have to wait
     /// @throws CommandFailed if the node has no plain port, or that port cannot be used
     public static TargetCluster of(NodeClient node, Consumer<String> warnings)
             throws CommandFailed, InterruptedException {
@@ -69,10 +74,10 @@ public final class TargetCluster {
         return at(new Address(node.address().host(), port), node.redisLogin(), node.timeout(), databases);
     }
 
-    /// The cluster behind a plain port.
+    /// Discovers the cluster behind a plain port.
     ///
-    /// @param patience how long a command is retried while no other succeeds
-    /// @param databases how many databases clients can select
+    /// @param patience how long a session retries while none of its commands succeeds
+    /// @param databases the number of databases that clients can select
     public static TargetCluster at(Address plainPort, RedisLogin login, Duration patience, int databases)
             throws CommandFailed, InterruptedException {
         try (TargetSession session = new TargetSession(List.of(plainPort), login, patience)) {
@@ -103,12 +108,12 @@ public final class TargetCluster {
                 Words.number(Words.field(fields, "together"), 0) == 1);
     }
 
-    /// A new session, which connects when it is first used.
+    /// Returns a new session, which connects on first use.
     public TargetSession session() {
         return new TargetSession(ports, login, patience);
     }
 
-    /// The time of the node whose clock is furthest behind, among those that answer, in microseconds since 1970.
+    /// Returns the time on the reachable node whose clock is furthest behind, in microseconds since 1970.
     public long earliestClockMicros() throws CommandFailed, InterruptedException {
         long earliest;
         try (TargetSession any = session()) {
@@ -129,24 +134,24 @@ public final class TargetCluster {
         return Words.number(parts.getFirst(), 0) * 1_000_000 + Words.number(parts.getLast(), 0);
     }
 
-    /// A session for each node, which stays at that node.
+    /// Returns one session for each node. These sessions do not fail over to other nodes.
     public List<TargetSession> sessionPerNode() {
         return ports.stream()
                 .map(port -> new TargetSession(List.of(port), login, patience))
                 .toList();
     }
 
-    /// A connection to the first node, without retries and without a timeout, for a subscription.
+    /// Opens a connection to the first node for a subscription. The connection has no retries and no read timeout.
     public RedisConnection connect() throws IOException {
         return new RedisConnection(ports.getFirst().host(), ports.getFirst().port(), login, Duration.ZERO);
     }
 
-    /// All namespaces, the default one first.
+    /// Returns all namespaces, starting with the default namespace.
     public List<TargetNamespace> namespaces() {
         return namespaces;
     }
 
-    /// The namespace that the prefix of a key selects.
+    /// Returns the namespace that the prefix of a key selects.
     public TargetNamespace namespaceOf(Key key) {
         for (int i = 1; i < prefixes.size(); i++) {
             byte[] prefix = prefixes.get(i);
@@ -158,12 +163,12 @@ public final class TargetCluster {
         return namespaces.getFirst();
     }
 
-    /// How many databases clients can select: 1 or 16.
+    /// Returns the number of databases that clients can select: 1 or 16.
     public int databases() {
         return databases;
     }
 
-    /// The size of the largest argument of a command.
+    /// Returns the size of the largest command argument that the cluster accepts.
     public int valueBytesMax() {
         return valueBytesMax;
     }

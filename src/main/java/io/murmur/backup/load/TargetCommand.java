@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// A command, and the database in which it runs.
+/// A command for the target cluster, and the number of the database in which it must run.
 public record TargetCommand(int database, Request request) {
 
-    /// The command `name key arguments...` in the database of the key.
+    /// Returns the command `name key arguments...`, to run in the key's database.
     public static TargetCommand on(Key key, String name, Object... arguments) {
         List<Object> words = new ArrayList<>(arguments.length + 2);
         words.add(name);

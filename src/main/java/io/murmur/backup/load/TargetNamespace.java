@@ -2,8 +2,8 @@ package io.murmur.backup.load;
 
 /// A namespace of the cluster that keys are loaded into.
 ///
-/// @param protocol active, passive, raft or paxos
-/// @param together whether one Raft group has all its keys
+/// @param protocol the replication protocol: `active`, `passive`, `raft` or `paxos`
+/// @param together whether a single Raft group holds all keys of the namespace
 public record TargetNamespace(String name, String protocol, boolean together) {
 
     public boolean isRaft() {

@@ -23,30 +23,30 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// A connection to the cluster that retries commands after temporary errors, and moves to another node when its node
-/// fails. Not thread-safe.
+/// A connection to the cluster that retries commands after temporary errors, and fails over to another node when its
+/// node fails. Not thread-safe.
 ///
-/// All methods throw [CommandFailed] if the disk is full, the user lacks a permission, or nothing has succeeded for
-/// the whole timeout. Other errors are returned as replies.
+/// The methods that send commands throw [CommandFailed] if the disk is full, if the user lacks a permission, or if no
+/// command has succeeded within the timeout. They return all other errors as replies.
 public final class TargetSession implements AutoCloseable {
 
     private static final String UNKNOWN = "UNKNOWN";
     private static final Set<String> TEMPORARY =
             Set.of(UNKNOWN, "OVERLOADED", "TRYAGAIN", "CLUSTERDOWN", "CLOCKAHEAD", "LOADING");
-    /// These can be the trouble of one node only.
+    /// The error codes that may affect only one node, so that the retry should go to another node.
     private static final Set<String> OF_ONE_NODE = Set.of("CLUSTERDOWN", "CLOCKAHEAD", "LOADING");
 
     private static final Set<String> FORBIDDEN = Set.of("NOAUTH", "NOPERM");
-    /// Longer than a node takes to answer `UNKNOWN` after a long command.
+    /// The timeout for reading a reply. It is longer than a node takes to reply with `UNKNOWN` to a long command.
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(40);
 
     private static final long PAUSE_MILLIS_FIRST = 20;
     private static final long PAUSE_MILLIS_MAX = 1_000;
     private static final int COMMANDS_AT_ONCE = 1_000;
 
-    /// The final reply to a command.
+    /// The final reply to a command, after all retries.
     ///
-    /// @param isRepeated whether an earlier attempt may have been executed too
+    /// @param isRepeated whether an earlier attempt may also have been executed
     public record Answer(Reply reply, boolean isRepeated) {}
 
     private final List<Address> ports;
@@ -67,7 +67,8 @@ public final class TargetSession implements AutoCloseable {
         this.patience = patience;
     }
 
-    /// Tries each node once, and returns the index of the one that has accepted the connection, or -1.
+    /// Tries each node once, starting with `firstNode`. Returns the index of the node that accepted the connection,
+    /// or -1 if no node did.
     int connect(int firstNode) {
         node = firstNode;
         for (int tried = 0; tried < ports.size(); tried++) {
@@ -76,14 +77,14 @@ public final class TargetSession implements AutoCloseable {
                     return node;
                 }
             } catch (IOException _) {
-                // The node is down, or has refused the login.
+                // The node is down, or has rejected the login. Try the next node.
             }
             moveOn();
         }
         return -1;
     }
 
-    /// Sends a command that is safe to execute twice. The words are those of [Words#request].
+    /// Sends a command that is safe to execute twice. [Words#request] converts the words to arguments.
     public Reply send(int inDatabase, Object... words) throws CommandFailed, InterruptedException {
         return send(new TargetCommand(inDatabase, Words.request(words)));
     }
@@ -93,7 +94,7 @@ public final class TargetSession implements AutoCloseable {
         return sendAll(List.of(command)).getFirst().reply();
     }
 
-    /// Like [#send], but any error is a failure.
+    /// Sends a command like [#send], but throws [CommandFailed] if the reply is an error.
     public Reply require(int inDatabase, Object... words) throws CommandFailed, InterruptedException {
         return required(words[0].toString(), send(inDatabase, words));
     }
@@ -105,7 +106,7 @@ public final class TargetSession implements AutoCloseable {
         return reply;
     }
 
-    /// Those of the keys that exist. Their databases must be selectable.
+    /// Returns those of the given keys that exist in the cluster. The databases of the keys must be enabled.
     public List<Key> existing(List<Key> keys) throws CommandFailed, InterruptedException {
         List<Key> found = new ArrayList<>();
         for (int from = 0; from < keys.size(); from += COMMANDS_AT_ONCE) {
@@ -119,7 +120,8 @@ public final class TargetSession implements AutoCloseable {
         return found;
     }
 
-    /// Sends commands as a pipeline. A retry can change their order, and can execute a command twice.
+    /// Sends commands as a pipeline, and retries those that fail temporarily. A retry can reorder the commands, and
+    /// can execute a command twice.
     public List<Answer> sendAll(List<TargetCommand> commands) throws CommandFailed, InterruptedException {
         List<Answer> answers = new ArrayList<>(Collections.nCopies(commands.size(), new Answer(Replies.NULL, false)));
         List<Integer> open = IntStream.range(0, commands.size()).boxed().toList();
@@ -153,7 +155,7 @@ public final class TargetSession implements AutoCloseable {
 
     /// Executes commands on `raft` keys as one transaction, exactly once.
     ///
-    /// @return an array of their replies, or the error for which none of them was executed
+    /// @return an array with the reply to each command, or an error if none of the commands was executed
     public Reply transaction(List<TargetCommand> commands) throws CommandFailed, InterruptedException {
         List<TargetCommand> all = new ArrayList<>(commands.size() + 2);
         all.add(new TargetCommand(commands.getFirst().database(), Words.request("MULTI")));
@@ -164,7 +166,7 @@ public final class TargetSession implements AutoCloseable {
         while (true) {
             List<Reply> replies = attempt(all);
             Reply last = replies.getLast();
-            // The error of a queued command says more than EXECABORT.
+            // Prefer the error of a queued command, which is more specific than EXECABORT.
             Reply reply = checked(replies.stream()
                     .filter(one -> last instanceof Reply.Failure && one instanceof Reply.Failure)
                     .findFirst()
@@ -176,6 +178,7 @@ public final class TargetSession implements AutoCloseable {
         }
     }
 
+    /// Removes the replies to the `SELECT` commands that this session inserted into a transaction.
     private static Reply withoutSelects(List<TargetCommand> commands, Reply reply) {
         if (!(reply instanceof Reply.Listing(var elements)) || elements.size() == commands.size()) {
             return reply;
@@ -189,7 +192,8 @@ public final class TargetSession implements AutoCloseable {
         return new Reply.Listing(own);
     }
 
-    /// Sends commands once. Those whose reply is lost with the connection get `UNKNOWN`.
+    /// Sends commands once, without retries. If the connection breaks, each command without a reply gets the error
+    /// `UNKNOWN`. If no connection can be made, each command gets `CLUSTERDOWN`.
     public List<Reply> attempt(List<TargetCommand> commands) throws CommandFailed {
         List<Reply> replies = new ArrayList<>(commands.size());
         String code = "CLUSTERDOWN";
@@ -221,7 +225,8 @@ public final class TargetSession implements AutoCloseable {
 
     private RedisConnection connectionFor(List<TargetCommand> commands) throws IOException, CommandFailed {
         RedisConnection open = opened();
-        // If a SELECT failed inside a pipeline, the commands behind it would run in the wrong database.
+        // Try each database before the pipeline. If a SELECT failed inside the pipeline, the following commands would
+        // run in the wrong database.
         for (TargetCommand command : commands) {
             if (!selectable.get(command.database())) {
                 required("SELECT", open.ask("SELECT", Integer.toString(command.database())));
@@ -236,7 +241,8 @@ public final class TargetSession implements AutoCloseable {
         List<Request> requests = new ArrayList<>(commands.size());
         BitSet selects = new BitSet();
         for (TargetCommand command : commands) {
-            // A transaction that fails does not execute its SELECT, so the database is named again after it.
+            // A failed transaction does not execute its SELECT commands. After such a transaction, `database` is -1,
+            // which forces a new SELECT.
             if (command.database() != database) {
                 database = command.database();
                 selects.set(requests.size());
@@ -275,7 +281,8 @@ public final class TargetSession implements AutoCloseable {
         return reply instanceof Reply.Failure failure && TEMPORARY.contains(failure.code());
     }
 
-    /// A node with too many connections sends this in place of the first reply, and executes nothing.
+    /// Returns whether the node has too many connections. The node then sends this error instead of the first
+    /// reply, and executes nothing.
     private static boolean isConnectionLimit(Reply reply) {
         return reply instanceof Reply.Failure failure && failure.text().startsWith("ERR max number of clients");
     }
@@ -284,6 +291,7 @@ public final class TargetSession implements AutoCloseable {
         return reply instanceof Reply.Failure failure && failure.code().equals(UNKNOWN);
     }
 
+    /// Waits before a retry, with exponential backoff. Throws if no command has succeeded within the timeout.
     private void pauseAfter(Reply error, boolean hasProgressed) throws CommandFailed, InterruptedException {
         if (hasProgressed || pauseMillis == 0) {
             failingSinceNanos = System.nanoTime();

@@ -1,8 +1,8 @@
-/// Loads keys into a running cluster through its plain Redis port, for `restore` and `import`.
+/// Loads keys into a running cluster through its plain Redis port, for `murmur restore` and `murmur import`.
 ///
-/// [io.murmur.backup.load.TargetCluster] finds the cluster and its limits. [io.murmur.backup.load.KeyLoader] loads a
-/// stream of keys over several connections, and [io.murmur.backup.load.TargetSession] sends any other command. Both
-/// retry after temporary errors, also at other nodes. Where the keys come from is not here.
+/// [TargetCluster] discovers the cluster and its limits. [KeyLoader] loads a stream of keys over several connections,
+/// and [TargetSession] sends all other commands. Both retry after temporary errors, on other nodes if necessary. This
+/// package does not know where the keys come from.
 @NullMarked
 package io.murmur.backup.load;
 

@@ -7,7 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/// Tells whether the user has asked for the cut-over: with an option, a line on standard input, or a file.
+/// Detects the user's request for the cut-over, at which the cluster takes over from Redis. The user can request it
+/// with an option, with a line on standard input, or by creating a file.
 final class CutOverSignal {
 
     private static final int BLOCK_BYTES = 8 << 10;
@@ -25,8 +26,10 @@ final class CutOverSignal {
         this.isGiven = settings.isImmediate();
     }
 
-    /// Says how to give the signal. Earlier input does not count. It can even be a file of the JVM, if standard
-    /// input was closed.
+    /// Returns the instructions for requesting the cut-over, or an empty string if it is already requested.
+    ///
+    /// Also discards any earlier input. Such input need not come from the user: if standard input was closed, its
+    /// descriptor can refer to a file that the JVM has opened.
     String prompt() {
         readsLineEnd();
         return isGiven ? "" : " To cut over, press Enter or create the file " + file;
@@ -37,7 +40,8 @@ final class CutOverSignal {
         return isGiven;
     }
 
-    /// Reads only what is there, because a background job that waits for its terminal is stopped.
+    /// Consumes the available input, and returns whether it contains a line break. This method must not block,
+    /// because the shell stops a background job that waits for terminal input.
     private boolean readsLineEnd() {
         try {
             boolean found = false;

@@ -11,12 +11,12 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Prints the result of each step of an import, and keeps it for `--json`.
+/// Prints the result of each step of an import, and keeps the results for `--json`.
 public final class ImportOutput {
 
-    /// What `--json` prints. A step that was not reached is left out.
+    /// The document that `--json` prints. Steps that the import did not reach are omitted.
     ///
-    /// @param error why the import has failed
+    /// @param error the reason why the import failed; null if it succeeded
     record Document(
             Survey.@Nullable Report report,
             @Nullable LoadResult load,
@@ -24,8 +24,10 @@ public final class ImportOutput {
             Comparison.@Nullable Result comparison,
             @Nullable String error) {}
 
-    /// @param millis from the start of the cut-over until the cluster had every write
-    /// @param skipped changes that did not fit
+    /// The result of following the changes of Redis up to the cut-over.
+    ///
+    /// @param millis the time from the start of the cut-over until the cluster had every write
+    /// @param skipped the changes that were left out because they did not fit
     record Followed(long changes, long millis, List<Findings.Finding> skipped) {}
 
     private final ProgressLine progress;

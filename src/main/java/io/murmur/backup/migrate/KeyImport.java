@@ -19,7 +19,8 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// The steps that every import has: [#survey], [#mayLoad] and [#load].
+/// Runs the steps that imports from a file and from a server share. Callers invoke [#survey], [#mayLoad] and [#load],
+/// in that order.
 final class KeyImport {
 
     private final TargetCluster cluster;
@@ -50,12 +51,12 @@ final class KeyImport {
         return survey.isTargetEmpty();
     }
 
-    /// The same cluster for following and comparing.
+    /// Returns a [Destination] for the same cluster, which is used to follow changes and to compare keys.
     Destination destination() {
         return new Destination(cluster, session, fit, settings.fit().skipsUnfit());
     }
 
-    /// Reads all keys, and prints the report.
+    /// Checks all keys of the source without writing, and prints the report.
     void survey(String name, KeySource source) throws CommandFailed, InterruptedException {
         source.forEach(entry -> {
             survey.add(entry);
@@ -65,9 +66,9 @@ final class KeyImport {
         output.surveyed(name, report, fitReport);
     }
 
-    /// Whether to go on after the survey.
+    /// Returns whether to load the keys after the survey. Returns false for a dry run.
     ///
-    /// @throws CommandFailed if the user has to decide something first
+    /// @throws CommandFailed if the survey found unfit or existing keys, and no option says how to handle them
     boolean mayLoad() throws CommandFailed {
         Survey.Report found = Objects.requireNonNull(report);
         List<String> advice = new ArrayList<>();
@@ -87,7 +88,7 @@ final class KeyImport {
 
     /// Loads the keys that fit.
     ///
-    /// @param observer gets each key, and whether it is loaded
+    /// @param observer receives each key, and whether the key is passed to the loader
     void load(KeySource source, BiConsumer<DumpedKey, Boolean> observer) throws CommandFailed, InterruptedException {
         Survey.Report found = Objects.requireNonNull(report);
         long sinceNanos = System.nanoTime();

@@ -24,7 +24,9 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// An import from a running Redis: as its replica if it allows that, and otherwise by a scan.
+/// Imports from a running Redis. If Redis allows `PSYNC`, the import acts as a replica and follows changes until the
+/// cut-over. Otherwise it copies the keys once with `SCAN` and `DUMP`. In both cases, it finally compares the cluster
+/// with Redis.
 final class ServerImport implements AutoCloseable {
 
     private static final long POLL_MILLIS = 20;
@@ -76,7 +78,8 @@ final class ServerImport implements AutoCloseable {
         }
     }
 
-    /// Returns null, or a sentence about the server that has refused.
+    /// Starts to replicate from every server. Returns null on success, or a message that names the server that
+    /// rejected `PSYNC`.
     private @Nullable String startLinks() throws IOException, CommandFailed, InterruptedException {
         Path spool = Objects.requireNonNullElse(settings.spool(), Path.of(System.getProperty("java.io.tmpdir")));
         for (SourceServer server : redis.all()) {
@@ -86,7 +89,8 @@ final class ServerImport implements AutoCloseable {
             if (refusal != null) {
                 return server + " refuses PSYNC: " + refusal;
             }
-            // Following needs it, and the user should learn that before the keys are loaded.
+            // Following changes requires the offset. Query it now, so that a missing permission shows before any key
+            // is loaded.
             server.offset();
         }
         return null;
@@ -117,6 +121,7 @@ final class ServerImport implements AutoCloseable {
         }
     }
 
+    /// Loads the snapshots, follows the changes until the user gives the signal, cuts over, and compares the keys.
     private void replicate(CutOverSignal signal, @Nullable WriteStop stop, long sinceNanos)
             throws CommandFailed, InterruptedException, IOException {
         FailoverCheck failovers = new FailoverCheck(redis);

@@ -17,17 +17,19 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Counts what an import would do. Not thread-safe.
+/// The first pass of an import. It checks each key of the source and counts what the import would do, without
+/// writing. Not thread-safe.
 final class Survey {
 
     private static final int KEYS_AT_ONCE = 1_000;
 
-    /// What an import would do.
+    /// The result of the survey.
     ///
     /// @param fitting the number of keys that fit, by namespace
-    /// @param expired keys whose expiry time has passed
-    /// @param different what does not stop the import, but will not work as it did in Redis
-    /// @param existing those of the fitting keys that the cluster has already; one finding at most
+    /// @param expired the number of keys whose expiry time has passed
+    /// @param unfit the data that the cluster cannot store
+    /// @param different the data that can be imported, but will not work as it did in Redis
+    /// @param existing the fitting keys that the cluster already has, as at most one finding
     record Report(
             SortedMap<String, Long> fitting,
             long expired,
@@ -58,7 +60,7 @@ final class Survey {
         }
     }
 
-    /// Whether the cluster had no key when this survey was created.
+    /// Returns whether the cluster had no keys when this survey was created.
     boolean isTargetEmpty() {
         return usedDatabases.isEmpty();
     }
@@ -91,7 +93,7 @@ final class Survey {
         unasked.clear();
     }
 
-    /// How many entries were added.
+    /// Returns the number of entries added so far.
     long entries() {
         return entries;
     }

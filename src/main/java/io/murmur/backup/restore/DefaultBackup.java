@@ -8,15 +8,17 @@ import io.murmur.tool.ExitCode;
 import io.murmur.backup.load.KeyNames;
 import java.io.IOException;
 
-/// Chooses the backup if the user has named none.
+/// Chooses the backup to restore if the user has not named one.
 public final class DefaultBackup {
 
     private DefaultBackup() {}
 
-    /// Returns the newest backup.
+    /// Returns the newest backup, unless the user probably wants an older one. That is the case if an older backup
+    /// has keys, and the newest backup is empty. It is also the case if the newest backup is of another cluster
+    /// than `clusterId`, and the target has keys of several clusters.
     ///
-    /// @param clusterId of the cluster that is restored into
-    /// @throws CommandFailed if the user may well mean an older one
+    /// @param clusterId the id of the cluster that the backup is restored into
+    /// @throws CommandFailed if the user must choose a backup
     public static Manifest of(Archive archive, String clusterId) throws IOException, CommandFailed {
         Manifest newest = archive.find(null);
         if (newest.keys() > 0 && newest.clusterId().equals(clusterId)) {
@@ -26,7 +28,7 @@ public final class DefaultBackup {
             try {
                 refuseIfBetter(archive.manifest(name), newest);
             } catch (DamagedFile _) {
-                // This backup is no alternative.
+                // A damaged backup is not an alternative to the newest one.
             }
         }
         return newest;

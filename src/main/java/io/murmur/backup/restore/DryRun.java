@@ -6,7 +6,8 @@ import io.murmur.encoding.rdb.DumpedKey;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Compares the keys that a restore would load with those in the cluster, in batches. Not thread-safe.
+/// Compares the keys that a restore would load with the keys in the cluster, for `restore --dry-run`. It compares in
+/// batches. Not thread-safe.
 final class DryRun {
 
     private static final int BATCH_KEYS = 500;

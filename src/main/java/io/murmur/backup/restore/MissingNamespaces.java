@@ -7,13 +7,16 @@ import io.murmur.backup.load.TargetCluster;
 import java.io.PrintWriter;
 import java.util.List;
 
-/// Keeps keys from landing in the default namespace because the cluster lacks their own.
+/// Checks that the cluster has the namespaces of a backup. Without this check, the keys of a missing namespace would
+/// silently go to the default namespace.
 final class MissingNamespaces {
 
     private MissingNamespaces() {}
 
-    /// @param sources the namespaces of the backup that are restored
-    /// @throws CommandFailed with the commands that create the missing ones
+    /// Fails the restore if the cluster lacks a namespace.
+    ///
+    /// @param sources the namespaces of the backup from which keys are restored
+    /// @throws CommandFailed with a message that lists the commands to create the missing namespaces
     static void refuse(List<ClusterState.Namespace> sources, Selection selection, TargetCluster cluster)
             throws CommandFailed {
         String commands = commandsFor(sources, selection, cluster);
@@ -25,7 +28,8 @@ final class MissingNamespaces {
         }
     }
 
-    /// Names the missing ones among namespaces from which nothing is restored. Clients may still expect them.
+    /// Prints the missing namespaces that have nothing to restore. They do not stop the restore, but clients may
+    /// still expect them.
     static void mention(
             List<ClusterState.Namespace> empty, Selection selection, TargetCluster cluster, PrintWriter out) {
         String commands = commandsFor(empty, selection, cluster);
@@ -46,7 +50,7 @@ final class MissingNamespaces {
                 source.planWords().stream()
                         .filter(word -> word.contains("="))
                         .forEach(word -> commands.append(' ').append(quoted(word)));
-                // A plan changes only one namespace.
+                // Commit after each namespace, because a plan can change only one namespace.
                 commands.append("\n  bin/murmur plan commit\n");
             }
         }

@@ -19,23 +19,28 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The steps of one restore: all checks first, then tokens, fences, scripts, keys and users.
+/// Restores a backup into a running cluster. `murmur restore` calls this class.
 ///
-/// Tokens precede fences, which could otherwise refuse the new holder of a lock.
-/// Fences precede keys, so that no key is unprotected.
-/// Users come last, because they can change the password that the other steps need.
+/// All checks come before the first write. The restore then writes the token counters, fences, scripts, keys and
+/// users, in that order:
+///
+/// - Counters precede fences, because a restored fence could otherwise reject the token of a lock's new holder.
+/// - Fences precede keys, so that no key is ever unprotected.
+/// - Users come last, because they can change the password that the other steps need.
 public record Restore(
         SelectedKeys keys, TargetCluster cluster, RestoreSettings settings, PrintWriter out, ProgressLine progress) {
 
     private static final int REFUSALS_SHOWN = 10;
 
-    /// @param isSameCluster whether the backup is of this cluster
+    /// Runs the restore, or only its checks in a dry run.
+    ///
+    /// @param isSameCluster whether the backup was made from the cluster that it is restored into
     public void run(boolean isSameCluster) throws IOException, CommandFailed, InterruptedException {
         Selection selection = keys.selection();
         ClusterState state = keys.backup().state();
         try (TargetSession session = cluster.session()) {
             if (selection.isFull()) {
-                // The manifest tells this at once.
+                // The manifest shows which namespaces have data, so this check can fail before any key is read.
                 refuseMissing(keys.namespaces().stream()
                         .filter(namespace ->
                                 keys.backup().parts().stream().anyMatch(part -> part.isOf(namespace.name())))
@@ -65,8 +70,11 @@ public record Restore(
         }
     }
 
-    /// Null if users are not restored. In the cluster of the backup, a user may have been deleted or changed because
-    /// its password has leaked.
+    /// Prints what will happen to the users, and returns the step that restores them. Returns null if users are not
+    /// restored.
+    ///
+    /// Restoring users into the backup's own cluster requires `--users`, because a user may have been deleted or
+    /// changed after a password leak.
     private @Nullable UserRestore planUsers(TargetSession session, boolean isSameCluster)
             throws CommandFailed, InterruptedException {
         if (!keys.selection().isFull() || settings.skipsUsers()) {
@@ -87,7 +95,8 @@ public record Restore(
         }
     }
 
-    /// Reads all selected keys, and prints what would become of them. A dry run also compares those that exist.
+    /// Reads and checks all selected keys, and prints what the restore would do with them. A dry run also compares
+    /// them with the existing keys.
     private Survey survey(TargetSession session) throws IOException, CommandFailed, InterruptedException {
         Survey survey = new Survey(cluster, new FitReport(new Fit(cluster, session, true), settings.fit(), progress::say));
         DryRun dryRun = new DryRun(new ExistingKeys(cluster, session), new SkippedKeys(settings, progress::say));
@@ -116,7 +125,8 @@ public record Restore(
         return survey;
     }
 
-    /// Also refuses the restore if scripts or keys do not fit, unless the user accepts that.
+    /// Returns the scripts to restore. Fails the restore if any script or key does not fit, unless the user gave
+    /// `--skip-unfit`.
     private List<String> scriptsThatFit(List<String> scripts, Survey survey) throws CommandFailed {
         boolean fit = scripts.isEmpty() || !cluster.namespaces().stream().allMatch(TargetNamespace::isLeaderless);
         if (!fit) {
@@ -193,7 +203,7 @@ public record Restore(
                 });
                 return loader.finish();
             } finally {
-                // After a failure too, so that the user knows that the cluster has changed.
+                // Print the counts even after a failure, so that the user knows that the cluster has changed.
                 progress.say("Restored " + KeyNames.count(loader.progress().loaded()) + ".");
                 long expired = loader.progress().expired() - survey.expired();
                 if (expired > 0) {

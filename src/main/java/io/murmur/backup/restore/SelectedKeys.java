@@ -12,29 +12,29 @@ import io.murmur.machine.Key;
 import java.io.IOException;
 import java.util.List;
 
-/// The keys of a backup that are to be restored.
+/// Reads the keys and fences of a backup that match a [Selection].
 public record SelectedKeys(Archive archive, Manifest backup, Selection selection) {
 
-    /// Takes a key under its new name, with the namespace that it had.
+    /// Receives each selected key under its new name, together with its namespace in the backup.
     interface Visitor {
         void visit(ClusterState.Namespace source, DumpedKey key) throws CommandFailed, InterruptedException;
     }
 
-    /// The namespaces of the backup that can have selected keys.
+    /// Returns the namespaces of the backup that can contain selected keys.
     List<ClusterState.Namespace> namespaces() {
         return backup.state().namespaces().stream()
                 .filter(namespace -> selection.namespaces().contains(namespace.name()))
                 .toList();
     }
 
-    /// Reads the keys from the archive.
+    /// Reads the selected keys from the archive.
     void forEach(Visitor visitor) throws IOException, CommandFailed, InterruptedException {
         for (ClusterState.Namespace namespace : namespaces()) {
             visit(namespace, archive.read(backup, namespace.name()), visitor);
         }
     }
 
-    /// Reads the fences of the selected names, as [Fence#asEntry].
+    /// Reads the fences of the selected key names, in the form of [Fence#asEntry].
     void forEachFence(Visitor visitor) throws IOException, CommandFailed, InterruptedException {
         for (ClusterState.Namespace namespace : namespaces()) {
             KeyReader fences = archive.read(backup, Manifest.fencesOf(namespace.name()));

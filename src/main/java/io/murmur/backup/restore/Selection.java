@@ -7,12 +7,12 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Which keys of a backup are restored, and under which names.
+/// Selects the keys of a backup to restore, and gives them their new names.
 ///
-/// @param namespaces those of the backup that can have selected keys
-/// @param from the beginning of the selected names
-/// @param to what replaces that beginning
-/// @param databases one bit for each
+/// @param namespaces the namespaces of the backup that can contain selected keys
+/// @param from the prefix of the selected names, or the whole name for [Kind#KEY]
+/// @param to the text that replaces `from` in the restored names
+/// @param databases the selected databases, as a bit mask
 public record Selection(Kind kind, List<String> namespaces, Value from, Value to, int databases) {
 
     public static final String DEFAULT = "default";
@@ -28,22 +28,22 @@ public record Selection(Kind kind, List<String> namespaces, Value from, Value to
         namespaces = List.copyOf(namespaces);
     }
 
-    /// What all keys of a namespace begin with.
+    /// Returns the prefix that all keys of a namespace share. It is empty for the default namespace.
     public static Value prefixOf(String namespace) {
         return namespace.equals(DEFAULT) ? Value.EMPTY : Value.of(namespace + ":");
     }
 
-    /// Whether users and scripts are restored too.
+    /// Returns whether the whole backup is selected. Only then are users and scripts restored too.
     boolean isFull() {
         return kind == Kind.ALL && databases == Key.ALL_DATABASES;
     }
 
-    /// Whether namespaces are selected as a whole.
+    /// Returns whether the selection consists of whole namespaces.
     boolean hasWholeNamespaces() {
         return kind == Kind.ALL || kind == Kind.NAMESPACE;
     }
 
-    /// The key under its new name; null if it is not selected.
+    /// Returns the key under its new name, or null if the key is not selected.
     @Nullable
     DumpedKey apply(DumpedKey dumped) {
         Key key = dumped.key();
@@ -59,8 +59,9 @@ public record Selection(Kind kind, List<String> namespaces, Value from, Value to
         return new DumpedKey(Key.in(key.database(), renamed), dumped.expiresAt(), dumped.payload(), dumped.siblings());
     }
 
-    /// The namespace in which the user expects the keys of a namespace of the backup. It is [#DEFAULT] if a new prefix
-    /// takes them out of their namespace; they then go wherever their new names belong.
+    /// Returns the namespace that the cluster must have for the keys from the given namespace of the backup.
+    /// Returns [#DEFAULT] if a new prefix moves the keys out of their namespace. Such keys go to whichever
+    /// namespace their new names select.
     String expectedFor(String namespace) {
         if (from.equals(to)) {
             return namespace;

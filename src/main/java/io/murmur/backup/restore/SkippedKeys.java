@@ -6,7 +6,8 @@ import io.murmur.backup.load.KeyNames;
 import io.murmur.machine.Key;
 import java.util.function.Consumer;
 
-/// Counts the keys that exist in the cluster, and names those that differ from the backup. Thread-safe.
+/// Counts the keys of a restore that already exist in the cluster, and names those that differ from the backup.
+/// Thread-safe.
 final class SkippedKeys {
 
     private final RestoreSettings settings;
@@ -15,7 +16,7 @@ final class SkippedKeys {
     private long existing;
     private long unfinished;
 
-    /// @param out prints a line
+    /// @param out prints one line of the report
     SkippedKeys(RestoreSettings settings, Consumer<String> out) {
         this.settings = settings;
         this.out = out;

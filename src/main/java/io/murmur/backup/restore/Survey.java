@@ -14,14 +14,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// What a restore would do with the selected keys.
+/// The first pass of a restore. It checks each selected key and fence, and counts what the restore would do, without
+/// writing.
 final class Survey {
 
+    /// A namespace of the backup, and a namespace of the cluster that some of its keys go to.
     private record Route(ClusterState.Namespace from, TargetNamespace to) {}
 
     private final TargetCluster cluster;
     private final FitReport report;
-    /// The number of keys that would be loaded.
+    /// The number of keys that would be loaded, for each route.
     private final Map<Route, Long> routes = new LinkedHashMap<>();
     private final Set<ClusterState.Namespace> fenced = new HashSet<>();
     private long keys;
@@ -32,7 +34,7 @@ final class Survey {
         this.report = report;
     }
 
-    /// Returns whether the key would be loaded.
+    /// Checks and counts a key, and returns whether it would be loaded.
     boolean add(ClusterState.Namespace source, DumpedKey key) throws CommandFailed, InterruptedException {
         keys++;
         boolean isLoaded = report.add(key, source.protocol());
@@ -40,7 +42,7 @@ final class Survey {
         return isLoaded;
     }
 
-    /// Whether a key that was added fits.
+    /// Returns whether a key that was passed to [#add] fits into the cluster.
     boolean fits(ClusterState.Namespace source, DumpedKey key) throws CommandFailed, InterruptedException {
         return report.fits(key, source.protocol());
     }
@@ -60,7 +62,7 @@ final class Survey {
         return !cluster.namespaceOf(fence.key()).isLeaderless() && fence.key().database() < cluster.databases();
     }
 
-    /// The number of fences that would be restored.
+    /// Returns the number of fences that would be restored.
     long fences() {
         return fences;
     }
@@ -77,7 +79,7 @@ final class Survey {
         return report.unfit().count();
     }
 
-    /// Whether any selected key or fence comes from this namespace.
+    /// Returns whether any selected key or fence comes from this namespace.
     boolean hasKeysOf(ClusterState.Namespace source) {
         return fenced.contains(source)
                 || routes.keySet().stream().anyMatch(route -> route.from().equals(source));

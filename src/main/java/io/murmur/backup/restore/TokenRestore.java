@@ -16,23 +16,25 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/// Makes sure that new fencing tokens exceed those in a backup.
+/// Ensures that the fencing tokens which the cluster issues after a restore exceed all tokens in the backup.
 ///
-/// It raises the counter of every group to the highest token of all namespaces, because a lock can protect the keys of
-/// any namespace. That is not possible, or not certain, if a member runs an earlier release or a Paxos replica is
-/// unreachable. A new token is at least the time in microseconds, so it is then enough that the clocks have passed
-/// the highest token.
+/// A lock can protect keys in any namespace, so this class raises the counter of every group to the highest token of
+/// all namespaces. That is impossible if a member runs an earlier release, and uncertain if a Paxos replica is
+/// unreachable. In these cases, the restore waits until the nodes' clocks have passed the highest token. That is
+/// enough, because a new token is never below the current time in microseconds.
 ///
-/// @param groups those whose counters are raised
+/// @param token the highest token in the backup
+/// @param groups the groups whose counters must be raised
 public record TokenRestore(long token, List<Long> groups) {
 
     static final TokenRestore NONE = new TokenRestore(0, List.of());
 
     private static final Duration WAIT_MAX = Duration.ofMinutes(1);
 
-    /// Checks the cluster, and writes nothing.
+    /// Determines which counters to raise, and writes nothing. If the cluster cannot raise counters, waits for its
+    /// clocks instead.
     ///
-    /// @param isSameCluster whether the backup is of this cluster, whose clocks then need no check
+    /// @param isSameCluster whether the backup was made from this cluster. The clocks then need no check.
     static TokenRestore prepare(
             ClusterState backup, boolean isSameCluster, TargetCluster cluster, TargetSession session, PrintWriter out)
             throws CommandFailed, InterruptedException {
@@ -53,6 +55,7 @@ public record TokenRestore(long token, List<Long> groups) {
         return NONE;
     }
 
+    /// Raises the counters. If the result is uncertain, waits for the clocks of the cluster.
     void apply(boolean isSameCluster, TargetCluster cluster, TargetSession session, PrintWriter out)
             throws CommandFailed, InterruptedException {
         List<TargetCommand> commands = groups.stream()
@@ -72,8 +75,8 @@ public record TokenRestore(long token, List<Long> groups) {
         }
     }
 
-    /// The highest token; 0 if there is none. Backups of earlier releases lack that of a `paxos` namespace. The time of
-    /// the backup then stands for it.
+    /// Returns the highest token in the backup, or 0 if there is none. Backups of earlier releases lack the token
+    /// of a `paxos` namespace, so the start time of the backup is used for it.
     private static long highest(ClusterState backup) {
         long startMicros = ChronoUnit.MICROS.between(Instant.EPOCH, backup.startedAt());
         return backup.namespaces().stream()
@@ -83,7 +86,7 @@ public record TokenRestore(long token, List<Long> groups) {
                 .orElse(0);
     }
 
-    /// Waits if that takes less than a minute.
+    /// Waits until the clocks of all reachable nodes have passed `token`, if that takes at most a minute.
     ///
     /// @throws CommandFailed if the clocks are further behind
     public static void awaitClocks(long token, TargetCluster cluster, PrintWriter out)

@@ -14,19 +14,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Restores the users of a backup.
+/// Restores the ACL users of a backup. The constructor plans the changes, and [#apply] makes them.
 final class UserRestore {
 
     private static final String DEFAULT = "default";
 
-    /// Part of the reply of a node that has the user in its configuration.
+    /// The text by which to recognize the error for a user that is defined in the node's configuration.
     private static final String CONFIGURED = "murmur.access.users";
 
     private final TargetSession session;
+    /// The users that differ from the backup, and stay unchanged because `--replace` was not given.
     private final List<String> kept = new ArrayList<>();
+    /// The users that stay unchanged, because the backup would let them log in without a password.
     private final List<String> keptProtected = new ArrayList<>();
 
-    /// The rules of the users to set, by name.
+    /// The rules of the users to create or overwrite, by user name.
     private final Map<String, List<String>> changes = new LinkedHashMap<>();
 
     /// Compares the users of the backup with those of the cluster.
@@ -47,7 +49,7 @@ final class UserRestore {
                 changes.put(name, rules);
             }
         });
-        // This user may lose the permission to set the others.
+        // Change the logged-in user last, because that user may lose the permission to change the others.
         String self = Words.text(session.require(0, "ACL", "WHOAMI"));
         List<String> ownRules = changes.remove(self);
         if (ownRules != null) {
@@ -69,7 +71,7 @@ final class UserRestore {
         return rules;
     }
 
-    /// Names the users that differ, for a restore that leaves them all alone.
+    /// Prints the users that differ from the backup, for a restore that does not change any users.
     void printSkipped(PrintWriter out) {
         List<String> names = Stream.of(changes.keySet(), kept, keptProtected)
                 .flatMap(Collection::stream)

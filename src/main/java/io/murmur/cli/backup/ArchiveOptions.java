@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The options that say how to reach and decrypt a target. Secrets are never arguments: all users of a machine can see
-/// those.
+/// The options for reaching and decrypting a backup target. No option takes a secret as its value, because all users
+/// of a machine can see the arguments of a process.
 public final class ArchiveOptions {
 
     @Option(
@@ -37,7 +37,7 @@ public final class ArchiveOptions {
     @Option(
             names = "--s3-authorities",
             paramLabel = "FILE",
-            description = "The certificates of the private authority that signs the S3 server's (PEM).")
+            description = "The certificates (PEM) of the private authority that signed the S3 server's certificate.")
     private @Nullable Path authorities;
 
     @Option(

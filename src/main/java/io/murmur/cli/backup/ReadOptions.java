@@ -12,13 +12,13 @@ import java.util.Map;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The options of commands that read a whole cluster.
+/// The options of the commands that read all keys of a cluster: `backup create` and `export`.
 public final class ReadOptions {
 
     @Option(
             names = "--max-rate",
             paramLabel = "MIB",
-            description = "Read at most so many MiB per second; 0 for no limit. Default: 20.")
+            description = "Read at most MIB mebibytes per second; 0 for no limit. Default: 20.")
     private double rate = 20;
 
     @Mixin

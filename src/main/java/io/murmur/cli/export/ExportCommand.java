@@ -83,7 +83,7 @@ public final class ExportCommand implements Callable<Integer> {
         }
     }
 
-    /// Returns what the user is told, behind the name of the file.
+    /// Writes the keys to `channel`. Returns the summary to print after the file name.
     private String write(FileChannel channel) throws IOException, CommandFailed, InterruptedException {
         ProgressLine progress = new ProgressLine(spec.commandLine().getOut(), isTerminal);
         try (ClusterReader cluster = source.open(progress)) {

@@ -26,15 +26,22 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// `murmur import`. Exit code 0 when all keys were imported except those that the options leave out, 1 when not, 2 when
-/// the command is wrong.
+/// `murmur import`: imports the keys of an RDB file or a running Redis. This class checks the options, and [Import]
+/// does the work.
+///
+/// | exit code | meaning |
+/// |---|---|
+/// | 0 | All keys were imported, except those that the options leave out. |
+/// | 1 | The import failed or is incomplete. |
+/// | 2 | The arguments are invalid. |
 @Command(
         name = "import",
         mixinStandardHelpOptions = true,
         description = {
             "Imports the keys of an RDB file, or of a running Redis or Valkey.",
-            "It first reports what does not fit, and then writes nothing unless an option says what to do. From a"
-                    + " server it follows all changes until you cut over, and then compares the values."
+            "It first checks all keys. If some do not fit or already exist, it writes nothing unless"
+            + " an option says how to handle them. An import from a server follows all changes"
+            + " until you cut over, and then compares the values."
         })
 public final class ImportCommand implements Callable<Integer> {
 
@@ -58,7 +65,7 @@ public final class ImportCommand implements Callable<Integer> {
     private final InputStream input;
 
     /// @param environment the environment variables
-    /// @param input standard input, on which a line asks for the cut-over
+    /// @param input standard input, where the user presses Enter to start the cut-over
     public ImportCommand(Map<String, String> environment, boolean isTerminal, InputStream input) {
         this.servers = new NodeAddressOptions(environment);
         this.environment = Map.copyOf(environment);
@@ -124,7 +131,7 @@ public final class ImportCommand implements Callable<Integer> {
         } else if (spool != null && !(Files.isDirectory(spool) && Files.isWritable(spool))) {
             throw wrong(spool + " is not a directory that can be written");
         } else if (!isServer && !Files.isRegularFile(Path.of(source))) {
-            // A URL without its scheme can have a password.
+            // Mask the password, in case the argument is a URL without its scheme.
             throw wrong(source.replaceFirst("(?s):.*@", ":...@")
                     + (Files.exists(Path.of(source)) ? " is not a regular file" : " does not exist")
                     + "; name an RDB file or a redis:// URL");

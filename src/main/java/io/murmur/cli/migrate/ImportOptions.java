@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The options of `murmur import` that say what to do.
+/// The options of `murmur import`. Except for `--json`, they are converted to [ImportSettings].
 final class ImportOptions {
 
     @Option(names = "--dry-run", description = "Only report what would be imported.")
@@ -16,7 +16,7 @@ final class ImportOptions {
     @Option(names = "--replace", description = "Overwrite keys that the cluster has already.")
     private boolean replaces;
 
-    @Option(names = "--keep-existing", description = "Leave keys that the cluster has already. Only for a file.")
+    @Option(names = "--keep-existing", description = "Skip keys that the cluster already has. Only for an import from a file.")
     private boolean keepsExisting;
 
     @Mixin
@@ -24,7 +24,7 @@ final class ImportOptions {
 
     @Option(
             names = "--use-namespaces",
-            description = "Import keys whose prefix selects another namespace than the default one.")
+            description = "Import keys whose prefix selects a namespace other than the default one.")
     private boolean usesNamespaces;
 
     @Option(names = "--json", description = "Print the result as JSON, and all other text to standard error.")
@@ -51,13 +51,13 @@ final class ImportOptions {
     @Option(
             names = "--spool",
             paramLabel = "DIRECTORY",
-            description = "Where the snapshot and the changes of Redis wait. Default: the temporary directory.")
+            description = "The directory that buffers the snapshot and the changes of Redis." + " Default: the temporary directory.")
     private @Nullable Path spool;
 
     @Option(
             names = "--source-authorities",
             paramLabel = "FILE",
-            description = "The certificates (PEM) that signed the one of a rediss:// server. Default: those of Java.")
+            description = "The certificates (PEM) of the authorities for a rediss:// server." + " Default: those that Java trusts.")
     private @Nullable Path sourceAuthorities;
 
     boolean isJson() {

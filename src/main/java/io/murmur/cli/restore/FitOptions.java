@@ -4,12 +4,12 @@ import io.murmur.backup.fit.Findings;
 import io.murmur.backup.fit.FitSettings;
 import picocli.CommandLine.Option;
 
-/// The options of the check, for `murmur restore` and `murmur import`.
+/// The options for the check whether keys fit into the cluster. `murmur restore` and `murmur import` share them.
 public final class FitOptions {
 
     @Option(
             names = {"--skip-unfit", "--skip-unsupported"},
-            description = "Leave out what does not fit, and load the rest.")
+            description = "Skip the data that the cluster cannot store, and load the rest.")
     private boolean skipsUnfit;
 
     @Option(

@@ -28,8 +28,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/// `murmur restore`. Exit code 0 when all selected keys are restored or were there, 1 when some are not, 2 when the
-/// command is wrong, 3 when the backup is damaged.
+/// `murmur restore`: loads a backup into a running cluster. This class parses the options, and [Restore] does the
+/// work.
+///
+/// | exit code | meaning |
+/// |---|---|
+/// | 0 | All selected keys were restored or already existed. |
+/// | 1 | Some selected keys were not restored. |
+/// | 2 | The arguments are invalid. |
+/// | 3 | The backup is damaged. |
 @Command(
         name = "restore",
         mixinStandardHelpOptions = true,
@@ -50,7 +57,7 @@ public final class RestoreCommand implements Callable<Integer> {
             description = "A directory or s3://BUCKET/PREFIX with online backups.")
     private String target = "";
 
-    @Option(names = "--backup", paramLabel = "NAME", description = "A name from backup list. Default: the newest.")
+    @Option(names = "--backup", paramLabel = "NAME", description = "A name that 'murmur backup list' shows. Default: the newest backup.")
     private @Nullable String name;
 
     @Mixin
@@ -68,7 +75,7 @@ public final class RestoreCommand implements Callable<Integer> {
     private final boolean isTerminal;
 
     /// @param environment the environment variables
-    /// @param isTerminal whether a line can be drawn anew
+    /// @param isTerminal whether the output is a terminal, on which the progress line can be redrawn
     public RestoreCommand(Map<String, String> environment, boolean isTerminal) {
         this.archives = new ArchiveOptions(environment);
         this.servers = new NodeAddressOptions(environment);
@@ -92,7 +99,8 @@ public final class RestoreCommand implements Callable<Integer> {
             out.println("Backup " + backup.name() + " of cluster " + backup.clusterId() + ", started at "
                     + backup.state().startedAt().truncatedTo(ChronoUnit.SECONDS) + ".");
             if (name == null) {
-                // A scheduled backup may save the half-restored cluster, and would then be the newest.
+                // Before the rerun, a scheduled backup may save the half-restored cluster, and would then be the
+                // newest backup.
                 out.println("If this restore is interrupted, run it again with --backup " + backup.name() + ".");
             }
             out.flush();

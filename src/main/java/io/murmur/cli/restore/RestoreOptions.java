@@ -4,7 +4,7 @@ import io.murmur.backup.restore.RestoreSettings;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The options that say what a restore may do.
+/// The options that control what `murmur restore` may write. They are converted to [RestoreSettings].
 final class RestoreOptions {
 
     @Option(
@@ -17,7 +17,7 @@ final class RestoreOptions {
 
     @Option(
             names = "--users",
-            description = "Restore users also into the cluster that the backup is from. Deleted ones come back.")
+            description = "Restore users even into the cluster that the backup was made from." + " This recreates deleted users.")
     private boolean wantsUsers;
 
     @Option(names = "--skip-users", description = "Do not restore users.")

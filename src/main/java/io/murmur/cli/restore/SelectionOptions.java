@@ -16,7 +16,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/// The options that select keys, and give them new names.
+/// The options of `murmur restore` that select keys and rename them. They are converted to a [Selection].
 final class SelectionOptions {
 
     @Option(names = "--namespace", paramLabel = "NAME", description = "Only the keys of this namespace of the backup.")
@@ -44,6 +44,7 @@ final class SelectionOptions {
         return Stream.of(namespace, prefix, key, database).allMatch(Objects::isNull);
     }
 
+    /// Rejects invalid values and combinations of these options.
     void check(CommandLine command) {
         long given = Stream.of(namespace, prefix, key).filter(Objects::nonNull).count();
         if (given > 1) {
@@ -104,7 +105,7 @@ final class SelectionOptions {
         return isHex ? Value.ofOwned(HexFormat.of().parseHex(text)) : Value.of(text);
     }
 
-    /// The namespaces that can have keys which begin with `start`.
+    /// Returns the namespaces that can contain keys with the prefix `start`.
     private static List<String> namespacesWith(String start, List<String> all) {
         int colon = start.indexOf(':');
         if (colon >= 0) {

@@ -2,7 +2,7 @@ package io.murmur.tool.redis;
 
 import java.io.IOException;
 
-/// A server has refused the user or the password. The message is the server's error.
+/// Thrown when a server rejects the user or the password. The message is the server's error reply.
 public final class LoginRefused extends IOException {
 
     private static final long serialVersionUID = 1;

@@ -17,29 +17,32 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
-/// A blocking connection to a Redis port. One thread may receive while others send.
+/// A blocking RESP2 connection to Redis or to a Redis port of Murmur. One thread may receive replies while other
+/// threads send commands.
 public final class RedisConnection implements Closeable {
 
-    /// Twice the time after which a node answers with an error.
+    /// The connect timeout, and the default read timeout. It is twice the time after which a node replies with an
+    /// error.
     private static final Duration USUAL_TIMEOUT = Duration.ofSeconds(10);
 
     private static final int BUFFER_BYTES = 64 << 10;
-    /// So much fits into the buffers of a socket, even if the server does not read.
+    /// The number of bytes that fit into a socket's buffers. Writing this much does not block, even if the server
+    /// does not read.
     private static final int UNBLOCKED_BYTES = 8 << 10;
 
     private final Socket socket = new Socket();
     private final RespReader in;
     private final OutputStream out;
 
-    /// Connects to a port of this machine without a login.
+    /// Connects to a port on the loopback address, without logging in.
     public RedisConnection(int port) throws IOException {
         this(InetAddress.getLoopbackAddress().getHostAddress(), port, RedisLogin.NONE, USUAL_TIMEOUT);
     }
 
     /// Connects and logs in.
     ///
-    /// @param timeout for each read
-    /// @throws LoginRefused if the server refuses the user or the password
+    /// @param timeout the timeout for each read; zero for no timeout
+    /// @throws LoginRefused if the server rejects the user or the password
     public RedisConnection(String host, int port, RedisLogin login, Duration timeout) throws IOException {
         try {
             socket.connect(new InetSocketAddress(host, port), (int) USUAL_TIMEOUT.toMillis());
@@ -85,12 +88,13 @@ public final class RedisConnection implements Closeable {
         write(List.of(Request.of(command.toArray(String[]::new))));
     }
 
-    /// Sends commands as a pipeline, and passes on each reply when it arrives.
+    /// Sends commands as a pipeline, and passes each reply to `replies` as it arrives.
     public void exchange(List<Request> requests, Consumer<Reply> replies) throws IOException {
         if (requests.stream().mapToLong(Request::weight).sum() <= UNBLOCKED_BYTES) {
             write(requests);
         } else {
-            // A server stops reading while its replies are not read.
+            // Write on another thread to avoid a deadlock: a server stops reading commands while its replies are
+            // unread.
             Thread.startVirtualThread(() -> writeOrLeave(requests));
         }
         for (int i = 0; i < requests.size(); i++) {
@@ -128,7 +132,7 @@ public final class RedisConnection implements Closeable {
         return in.reply();
     }
 
-    /// The incoming bytes, for those that are no replies.
+    /// Returns the reader of the incoming bytes, for data that is not a reply, such as a snapshot.
     public RespReader input() {
         return in;
     }
@@ -138,7 +142,7 @@ public final class RedisConnection implements Closeable {
         try {
             socket.close();
         } catch (IOException _) {
-            // Nothing is left to do with this socket.
+            // The socket is no longer used, so the error does not matter.
         }
     }
 }

@@ -3,20 +3,20 @@ package io.murmur.tool.redis;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/// How to log in to a Redis port.
+/// The TLS settings and credentials for connecting to a Redis port.
 ///
-/// @param tls null for plain connections
-/// @param user null for the default user
-/// @param password null to send no `AUTH`
+/// @param tls the TLS context; null for unencrypted connections
+/// @param user the user name; null for the default user
+/// @param password the password; null to skip `AUTH`
 public record RedisLogin(
         @Nullable SSLContext tls,
         @Nullable String user,
         @Nullable String password) {
 
-    /// Neither encryption nor a password.
+    /// A login without TLS and without a password.
     public static final RedisLogin NONE = new RedisLogin(null, null, null);
 
-    /// Leaves out the password.
+    /// Returns only the user name, so that the password never appears in output.
     @Override
     public String toString() {
         return user == null ? "default" : user;

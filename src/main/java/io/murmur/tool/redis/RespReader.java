@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Reads RESP2 from a stream, and counts the bytes that it has consumed. Not thread-safe.
+/// Parses the Redis protocol (RESP2) from a stream, and counts the bytes that it has consumed. Not thread-safe.
 public final class RespReader {
 
     private static final int BUFFER_BYTES = 64 << 10;
@@ -29,12 +29,12 @@ public final class RespReader {
         this.in = in;
     }
 
-    /// How many bytes of the stream have been consumed.
+    /// Returns the number of bytes consumed from the stream.
     public long position() {
         return filled - (end - at);
     }
 
-    /// Reads a reply, or a command in the form of an array.
+    /// Reads a reply. It also reads the commands of a replication stream, which are encoded as arrays.
     public Reply reply() throws IOException {
         return reply(0);
     }
@@ -94,7 +94,7 @@ public final class RespReader {
         return new Reply.Listing(elements);
     }
 
-    /// Reads a line, which ends with LF or CR LF.
+    /// Reads a line that ends with LF or CR LF, and returns it without the line ending.
     public String line() throws IOException {
         line.reset();
         while (line.size() < LINE_BYTES_MAX) {
@@ -113,7 +113,7 @@ public final class RespReader {
         throw foreign();
     }
 
-    /// Reads from 1 to `length` bytes as they are, and returns how many.
+    /// Reads between 1 and `length` raw bytes, and returns the number of bytes read.
     public int read(byte[] into, int offset, int length) throws IOException {
         fill();
         int count = Math.min(length, end - at);

@@ -7,17 +7,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
-/// Builds requests, and takes replies apart.
+/// Helper methods that build Redis requests and extract values from replies.
 public final class Words {
 
     private Words() {}
 
-    /// A request of byte arrays, values, and the texts of other objects.
+    /// Builds a request with one argument for each word. A byte array or a [Value] is sent unchanged. Any other
+    /// object is sent as its `toString()` in UTF-8.
     public static Request request(Object... words) {
         return requestOf(Arrays.asList(words));
     }
 
-    /// The same from a list.
+    /// Builds a request from a list of words, like [#request].
     public static Request requestOf(List<?> words) {
         byte[][] arguments = new byte[words.size()][];
         for (int i = 0; i < arguments.length; i++) {
@@ -30,12 +31,12 @@ public final class Words {
         return Request.ofBytes(arguments);
     }
 
-    /// The elements of an array; none for any other reply.
+    /// Returns the elements of an array reply, or an empty list for any other reply.
     public static List<Reply> elements(Reply reply) {
         return reply instanceof Reply.Listing(var elements) ? elements : List.of();
     }
 
-    /// The value of a name in an array of names and values; nil if it is missing.
+    /// Looks up a name in an array of alternating names and values. Returns a nil reply if the name is missing.
     public static Reply field(Reply pairs, String name) {
         List<Reply> elements = elements(pairs);
         for (int i = 0; i + 1 < elements.size(); i += 2) {
@@ -46,7 +47,7 @@ public final class Words {
         return new Reply.Null();
     }
 
-    /// A string, a number or an error as text; empty for any other reply.
+    /// Returns the text of a string, integer or error reply. Returns an empty string for any other reply.
     public static String text(Reply reply) {
         if (reply instanceof Reply.Simple(var text)) {
             return text;
@@ -58,7 +59,7 @@ public final class Words {
         return reply instanceof Reply.Bulk bulk ? bulk.toString() : "";
     }
 
-    /// A number, also one that is sent as a string.
+    /// Returns the number in an integer or string reply, or `otherwise` if the reply is not a number.
     public static long number(Reply reply, long otherwise) {
         try {
             return Long.parseLong(text(reply));

@@ -1,6 +1,6 @@
-/// A small blocking Redis client for the commands of `bin/murmur`, which talk to Murmur and to Redis itself.
+/// A small blocking Redis client. The commands of `bin/murmur` use it to talk to both Murmur and Redis.
 ///
-/// [io.murmur.tool.redis.RedisConnection] is the entry. Retries and the choice of a node are not here.
+/// Start with [RedisConnection]. This package neither retries nor chooses a node. Its callers do that.
 @NullMarked
 package io.murmur.tool.redis;
 

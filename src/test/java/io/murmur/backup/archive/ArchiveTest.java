@@ -293,7 +293,7 @@ final class ArchiveTest {
         Files.createFile(directory.resolve(".DS_Store"));
         String name = Backups.write(open(), Backups.keys(10, 10), 1).name();
         Files.delete(directory.resolve(Descriptor.NAME));
-        assertFails("copy its file of this name", this::open);
+        assertFails("copy the file of the same name", this::open);
         Archive.open(new DirectoryStore(other), null, true).close();
         Files.copy(other.resolve(Descriptor.NAME), directory.resolve(Descriptor.NAME));
         assertEquals(Backups.keys(10, 10), Backups.read(open(), name));

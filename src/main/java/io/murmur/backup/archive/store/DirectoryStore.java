@@ -18,10 +18,11 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A store in a directory. The directories that it creates are private to the user, since backups hold all data.
+/// A [Store] in a local directory. Only the owner can access the directories that it creates, because backups contain
+/// all data of the cluster.
 public final class DirectoryStore implements Store {
 
-    /// The end of the name of a file that is still being written.
+    /// The name suffix of a file that is still being written.
     public static final String TEMPORARY = ".tmp";
 
     private static final List<String> LEFT_BY_SYSTEMS = List.of("lost+found", ".DS_Store", "Thumbs.db", "desktop.ini");
@@ -126,7 +127,8 @@ public final class DirectoryStore implements Store {
         }
     }
 
-    /// A freshly formatted volume counts as empty, and so does one with only the remains of an interrupted write.
+    /// Returns whether the directory is empty or missing. Ignores the files that an operating system creates, such
+    /// as `lost+found`, and the temporary files of interrupted writes.
     @Override
     public boolean isEmpty() throws IOException {
         try (Stream<Path> children = Files.list(root)) {

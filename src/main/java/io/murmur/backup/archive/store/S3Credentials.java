@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The access key for an S3 store.
 ///
-/// @param sessionToken only for temporary credentials
+/// @param sessionToken the token of temporary credentials; null for permanent credentials
 public record S3Credentials(
         String keyId, String secret, @Nullable String sessionToken) {
 
@@ -22,8 +22,8 @@ public record S3Credentials(
     private static final String TOKEN = "AWS_SESSION_TOKEN";
     private static final Pattern PRINTABLE = Pattern.compile("[!-~]+");
 
-    /// Takes the credentials from `file`, or else from the environment, or else from the file that the environment
-    /// names. No metadata service is asked.
+    /// Reads the credentials from the first available source: `file`, the environment variables, or the file that
+    /// `AWS_SHARED_CREDENTIALS_FILE` names. Never queries a metadata service.
     public static S3Credentials find(@Nullable Path file, Map<String, String> environment) throws IOException {
         String shared = environment.get("AWS_SHARED_CREDENTIALS_FILE");
         if (file == null && (shared == null || environment.containsKey(KEY_ID))) {
@@ -34,7 +34,8 @@ public record S3Credentials(
         return of(read(source, profile), "the profile " + profile + " of " + source);
     }
 
-    /// Reads a file in the format of `~/.aws/credentials`. Lines before the first heading count for every profile.
+    /// Reads a file in the format of `~/.aws/credentials`. Lines before the first section header apply to every
+    /// profile.
     private static Map<String, String> read(Path file, String profile) throws IOException {
         Map<String, String> values = new TreeMap<>();
         boolean applies = true;

@@ -14,17 +14,17 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
-/// An XML element in a reply of an S3 store.
+/// An element of an XML reply from an S3 store.
 record S3Document(Element element) {
 
-    /// The root element; null if the bytes are no XML.
+    /// Parses a reply and returns its root element. Returns null if the bytes are not valid XML.
     static @Nullable S3Document parse(byte[] xml) {
         try {
             DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
             factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
             factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
             DocumentBuilder parser = factory.newDocumentBuilder();
-            // The default prints each error.
+            // The default error handler would print each error.
             parser.setErrorHandler(new DefaultHandler());
             return new S3Document(parser.parse(new ByteArrayInputStream(xml)).getDocumentElement());
         } catch (SAXException | IOException malformed) {
@@ -45,7 +45,7 @@ record S3Document(Element element) {
                 .toList();
     }
 
-    /// The text of the first element with this tag; empty if there is none.
+    /// Returns the text of the first element with this tag, or an empty string if there is no such element.
     String text(String tag) {
         return all(tag).stream()
                 .findFirst()

@@ -5,10 +5,10 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Where the files of a target are in an S3 store.
+/// The location of a backup target in an S3 store. It builds the URLs of requests.
 ///
-/// @param bucketUrl the URL of the bucket, without a final `/`
-/// @param prefix empty, or ends with `/`
+/// @param bucketUrl the URL of the bucket, without a trailing `/`
+/// @param prefix the common prefix of all object names. It is empty or ends with `/`.
 public record S3Location(String bucketUrl, String bucket, String prefix) {
 
     public static final String SCHEME = "s3://";
@@ -19,10 +19,11 @@ public record S3Location(String bucketUrl, String bucket, String prefix) {
             Pattern.compile("(https?)://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+])(:\\d{1,5})?/?");
     private static final Pattern WITHOUT_SUBDOMAINS = Pattern.compile("[0-9.]+|\\[.*|[^.]+");
 
-    /// Parses `s3://bucket/prefix`.
+    /// Parses a target of the form `s3://bucket/prefix`.
     ///
-    /// @param pathStyle whether the bucket goes into the path even if it could go into the host name
-    /// @throws IllegalArgumentException with a message for the user
+    /// @param pathStyle whether to put the bucket name into the path even if it could be part of the host name
+    /// @throws IllegalArgumentException if the target or the endpoint is malformed. The message is meant for the
+    ///     user.
     public static S3Location of(String target, String endpoint, boolean pathStyle) {
         Matcher place = TARGET.matcher(target);
         if (!place.matches()) {
@@ -49,7 +50,9 @@ public record S3Location(String bucketUrl, String bucket, String prefix) {
         return URI.create(bucketUrl + "/" + S3Signature.escape(prefix + name).replace("%2F", "/"));
     }
 
-    /// @param token where the previous page ended; empty for the first page
+    /// Returns the URL for one page of a listing.
+    ///
+    /// @param token the continuation token of the previous page; empty for the first page
     URI listing(String directory, String token, int filesMax) {
         String next = token.isEmpty() ? "" : "continuation-token=" + S3Signature.escape(token) + "&";
         return URI.create(bucketUrl + "/?" + next + "list-type=2&max-keys=" + filesMax + "&prefix="

@@ -27,9 +27,10 @@ record S3Signature(S3Credentials credentials, String region) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    /// The headers that authorize a request.
+    /// Returns the headers that authorize a request.
     ///
-    /// @param uri with path and query escaped by [#escape], the query sorted by name, and no default port
+    /// @param uri the URL of the request. Its path and query must be escaped with [#escape], its query must be
+    ///     sorted by name, and it must not contain a default port.
     Map<String, String> headers(String method, URI uri, byte[] body, Instant now) {
         String time = TIME.format(now);
         String bodyHash = sha256(body);
@@ -38,7 +39,7 @@ record S3Signature(S3Credentials credentials, String region) {
         headers.put("x-amz-content-sha256", bodyHash);
         headers.put("x-amz-date", time);
         if (method.equals("PUT")) {
-            // A bucket with Object Lock refuses uploads without it.
+            // A bucket with Object Lock rejects uploads that lack this header.
             headers.put("content-md5", Base64.getEncoder().encodeToString(digest("MD5", body)));
         }
         if (credentials.sessionToken() != null) {

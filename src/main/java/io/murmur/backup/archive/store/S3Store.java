@@ -26,19 +26,20 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/// A store in a bucket of Amazon S3 or a compatible server.
+/// A [Store] in a bucket of Amazon S3 or a compatible server.
 ///
-/// It needs only four requests, since files are small: get, put, delete and list. It sends them with the JDK's HTTP
-/// client. The SDKs of AWS and MinIO would add a second HTTP stack to the jar of every node, and recent AWS SDKs send
-/// checksums that other servers refuse.
+/// The files of a backup are small, so four kinds of request are enough: get, put, delete and list. This class sends
+/// them with the JDK's HTTP client instead of an SDK. The SDKs of AWS and MinIO would add a second HTTP stack to the
+/// jar of every node, and recent AWS SDKs send checksums that other servers reject.
 ///
-/// All four requests are idempotent. They are retried after network errors, timeouts, and replies that ask for it.
+/// All four requests are idempotent. They are retried after network errors, timeouts, and replies that indicate a
+/// transient error.
 public final class S3Store implements Store {
 
-    /// How long to try a request.
+    /// The retry policy for requests.
     ///
-    /// @param timeout for one attempt, including the transfer
-    /// @param firstPause before the second attempt; it doubles with each further one
+    /// @param timeout the time limit for one attempt, including the transfer of the body
+    /// @param firstPause the delay before the second attempt. The delay doubles for each further attempt.
     public record Retries(int attempts, Duration timeout, Duration firstPause) {
 
         public static final Retries DEFAULT = new Retries(7, Duration.ofSeconds(60), Duration.ofMillis(250));
@@ -55,7 +56,7 @@ public final class S3Store implements Store {
     private final HttpClient http;
     private volatile boolean isVersioned;
 
-    /// @param tls null to trust the authorities of the JDK
+    /// @param tls the TLS context; null to trust the JDK's certificate authorities
     public S3Store(
             S3Location location, String region, S3Credentials credentials, @Nullable SSLContext tls, Retries retries) {
         this.location = location;
@@ -101,7 +102,8 @@ public final class S3Store implements Store {
         } while (!token.isEmpty());
     }
 
-    /// Returns the token of the next page; empty after the last one.
+    /// Visits the files on one page of a listing. Returns the token of the next page, or an empty string after the
+    /// last page.
     private String listPage(String directory, String token, Consumer<Listed> visitor) throws IOException {
         URI uri = location.listing(directory, token, PAGE_FILES);
         S3Document page = S3Document.parse(bodyOf(send("GET", uri, new byte[0]), "list", directory));
@@ -109,7 +111,7 @@ public final class S3Store implements Store {
             throw noListing();
         }
         for (S3Document file : page.all("Contents")) {
-            // Web consoles create empty objects that stand for directories.
+            // Web consoles create empty objects that represent directories.
             if (!file.text("Key").endsWith("/")) {
                 visitor.accept(listed(file));
             }
@@ -174,7 +176,7 @@ public final class S3Store implements Store {
         }
     }
 
-    /// Null if the request should be retried.
+    /// Sends a request once. Returns the reply, or null if the request should be retried.
     private @Nullable HttpResponse<byte[]> finalReply(String method, URI uri, byte[] body)
             throws IOException, InterruptedException {
         try {
@@ -196,7 +198,7 @@ public final class S3Store implements Store {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(uri).method(method, HttpRequest.BodyPublishers.ofByteArray(body));
         signature.headers(method, uri, body, Instant.now()).forEach(request::header);
-        // The client's own timeout ends with the headers of the reply, so it would miss a body that stalls.
+        // The HTTP client's timeout covers only the headers of the reply, so it would not detect a stalled body.
         Future<HttpResponse<byte[]>> reply = http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray());
         try {
             return reply.get(retries.timeout().toMillis(), TimeUnit.MILLISECONDS);

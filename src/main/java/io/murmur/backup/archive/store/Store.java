@@ -5,15 +5,16 @@ import java.time.Instant;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Named files that are written and read as a whole. Names are relative paths with `/`. Thread-safe.
+/// The storage behind an archive: a set of named files, each of which is written and read as a whole. Names are
+/// relative paths with `/` as the separator. Implementations are thread-safe.
 public interface Store extends AutoCloseable {
 
     /// A file in a listing.
     ///
-    /// @param modified by the clock of the store
+    /// @param modified the time of the last change, according to the store's clock
     record Listed(String name, long bytes, Instant modified) {}
 
-    /// The content of a file; null if it does not exist.
+    /// Returns the content of a file, or null if the file does not exist.
     byte @Nullable [] read(String name) throws IOException;
 
     /// Creates or replaces a file, atomically and durably.
@@ -22,19 +23,21 @@ public interface Store extends AutoCloseable {
     /// Deletes a file if it exists.
     void delete(String name) throws IOException;
 
-    /// Whether a deletion has shown that the store keeps old versions, so that it has freed no space.
+    /// Returns whether the store keeps old versions of files, so that deleting frees no space. This is known only
+    /// after a deletion.
     default boolean keepsDeletedFiles() {
         return false;
     }
 
-    /// Visits all files in and below a directory, in any order.
+    /// Visits all files in a directory and its subdirectories, in any order.
     ///
-    /// @param directory ends with `/`
+    /// @param directory the name of the directory, ending with `/`
     void list(String directory, Consumer<Listed> visitor) throws IOException;
 
     boolean isEmpty() throws IOException;
 
-    /// The full path of a file for messages, or of the store itself for the empty name.
+    /// Returns the full path or URL of a file, for use in messages. For the empty name, returns the location of the
+    /// store.
     String locate(String name);
 
     @Override

@@ -1,5 +1,5 @@
-/// The places where backups are kept: a directory or an S3 bucket, both behind [Store]. What the files mean is not
-/// known here.
+/// Stores the files of backups in a directory or an S3 bucket. Both implement [Store]. This package does not
+/// interpret the files.
 @NullMarked
 package io.murmur.backup.archive.store;
 

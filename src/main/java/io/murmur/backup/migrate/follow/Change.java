@@ -6,22 +6,26 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/// A command that Redis has sent to its replicas.
+/// A write command from the replication stream of Redis.
 ///
-/// @param name in capitals
-/// @param keys those that it reads or writes; none for a flush
-/// @param isServed whether Murmur has the command
+/// @param name the name of the command, in upper case
+/// @param keys the keys that the command reads or writes; empty for `FLUSHDB` and `FLUSHALL`
+/// @param isServed whether Murmur supports the command
 record Change(String name, int database, Request request, List<Key> keys, boolean isServed) {
 
     private static final Set<String> DELETES = Set.of("DEL", "UNLINK");
     private static final Set<String> EXPIRY_OF_FIELDS =
             Set.of("HEXPIRE", "HPEXPIRE", "HEXPIREAT", "HPEXPIREAT", "HPERSIST", "HSETEX", "HGETEX");
     private static final Set<String> RELATIVE_EXPIRY = Set.of("SETEX", "PSETEX", "EXPIRE", "PEXPIRE", "GETEX");
-    /// These use keys or databases that their key arguments do not name, or may have a relative expiry time.
+    /// The commands that use keys or databases besides their key arguments, or that may carry a relative expiry
+    /// time.
     private static final Set<String> INDIRECT = Set.of("SORT", "MOVE", "COPY", "RESTORE");
 
-    /// Whether executing it later in Murmur has the effect that it had in Redis, if its keys have the same values. A
-    /// field may have expired in Murmur before its renewal arrives, and no reply would tell.
+    /// Returns whether the command can be replayed: whether executing it later in Murmur has the same effect as in
+    /// Redis, provided that its keys have the same values.
+    ///
+    /// Commands that change the expiry time of a hash field cannot be replayed. The field may expire in Murmur
+    /// before its renewal arrives, and the reply would not reveal that.
     boolean isRepeatable() {
         return isServed
                 && !EXPIRY_OF_FIELDS.contains(name)
@@ -30,19 +34,19 @@ record Change(String name, int database, Request request, List<Key> keys, boolea
                 && !(name.equals("SET") && (hasOption("EX") || hasOption("PX")));
     }
 
-    /// Whether its effect is the same whatever its keys held before.
+    /// Returns whether the effect of the command is independent of the previous values of its keys.
     boolean overwrites() {
         return DELETES.contains(name)
                 || name.equals("MSET")
                 || (name.equals("SET") && (request.size() == 3 || (request.size() == 5 && request.is(3, "PXAT"))));
     }
 
-    /// Whether a repeatable command can give a key an expiry time.
+    /// Returns whether the command, which must be replayable, can set the expiry time of a key.
     boolean maySetExpiry() {
         return name.contains("EXPIRE") || (name.equals("SET") && request.size() > 3);
     }
 
-    /// Whether Redis also sends it by itself, when a key or a field expires.
+    /// Returns whether Redis may have generated the command itself, because a key or a field expired.
     boolean mayBeExpiry() {
         return DELETES.contains(name) || name.equals("HDEL");
     }

@@ -18,10 +18,10 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Turns the commands of a replication stream into changes with their keys.
+/// Converts the commands of a replication stream into [Change] records, which name the affected keys.
 ///
-/// `MULTI` and `EXEC` are dropped: no client uses the cluster before the cut-over, and the cut-over is at an offset
-/// that Redis has reported, which is never inside a transaction.
+/// `MULTI` and `EXEC` are dropped. This is safe because no client uses the cluster before the cut-over. The cut-over
+/// happens at an offset that Redis has reported, and such an offset is never inside a transaction.
 final class ChangeStream {
 
     private final ReplicationLink link;
@@ -36,21 +36,22 @@ final class ChangeStream {
         this.destination = destination;
     }
 
-    /// Reads a command; null if it changes nothing that is imported. `FLUSHDB` and `FLUSHALL` have no keys.
+    /// Reads the next command. Returns null if the command changes nothing that is imported. The changes for
+    /// `FLUSHDB` and `FLUSHALL` have no keys.
     @Nullable
     Change next() throws CommandFailed, InterruptedException {
         Request request = link.next();
         String name = request.text(0).toUpperCase(Locale.ROOT);
         switch (name) {
             case "PING", "REPLCONF", "MULTI", "EXEC", "PUBLISH", "SPUBLISH", "SCRIPT" -> {}
-            // A read, which Redis replicates when it refreshes the count that it caches in the value.
+            // PFCOUNT is a read. Redis replicates it only to refresh the count that is cached in the value.
             case "PFCOUNT" -> {}
             case "SELECT" -> database = (int) request.number(1);
             case "FLUSHDB", "FLUSHALL" -> {
                 return new Change(name, database, request, List.of(), true);
             }
             case "RESTORE-ASKING", "TRIMSLOTS" -> throw link.server().slotsMoved();
-            // Redis 6 sends scripts in place of their effects after lua-replicate-commands no.
+            // With `lua-replicate-commands no`, Redis 6 replicates scripts instead of their effects.
             case "SWAPDB", "EVAL", "EVALSHA", "SFLUSH" -> throw cannotFollow(name);
             default -> {
                 return changeOf(name, request);

@@ -9,8 +9,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// Notes which keys clients change in the cluster after the cut-over, since these no longer equal those of Redis. It
-/// uses `CLIENT TRACKING ... BCAST`, which names keys without their database.
+/// Records the keys that clients change in the cluster after the cut-over. [Comparison] must not report these keys
+/// when they differ from Redis.
+///
+/// This class uses `CLIENT TRACKING ... BCAST`, whose notifications name keys without their database.
 public final class ClientWrites implements AutoCloseable {
 
     private final KeyFilter names = new KeyFilter();
@@ -19,7 +21,7 @@ public final class ClientWrites implements AutoCloseable {
     private volatile boolean isRecording;
     private volatile boolean hasGap;
 
-    /// Begins to listen. If that fails, the result is not [complete][#isComplete].
+    /// Subscribes to the notifications. If that fails, [#isComplete] returns false.
     public void listen(TargetCluster cluster) {
         try {
             connections.add(cluster.connect());
@@ -35,7 +37,7 @@ public final class ClientWrites implements AutoCloseable {
         }
     }
 
-    /// Notes the changes from now on. It is separate from [#listen], which takes time.
+    /// Starts to record changes. This step is separate from [#listen], because subscribing takes time.
     public void record() {
         isRecording = true;
     }
@@ -53,7 +55,7 @@ public final class ClientWrites implements AutoCloseable {
         }
     }
 
-    /// A message without keys stands for all keys.
+    /// Records the keys of one notification. A notification without keys means that any key may have changed.
     private void note(List<Reply> keys) {
         keys.forEach(name -> names.add(Key.ofOwned(((Reply.Bulk) name).bytes())));
         if (keys.isEmpty()) {
@@ -65,7 +67,7 @@ public final class ClientWrites implements AutoCloseable {
         return names.mayContain(Key.ofOwned(key.name()));
     }
 
-    /// Whether no change can have been missed.
+    /// Returns whether every change was recorded.
     boolean isComplete() {
         return isListening && !hasGap;
     }

@@ -25,24 +25,33 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Compares the values and expiry times of all keys in Redis with those in the cluster. It changes nothing.
+/// Compares the values and expiry times of all keys in Redis with those in the cluster, as the last step of an import
+/// from a server. It writes nothing.
+///
+/// Clients may already write to the cluster. A key that differs is therefore first only a *suspect*. It is reported
+/// unless [ClientWrites] shows that a client has changed it.
 public final class Comparison {
 
     private static final int BATCH_KEYS = 500;
     private static final int BATCH_BYTES = 4 << 20;
     private static final int SUSPECTS_MAX = 100_000;
-    /// For clocks that differ, and for Redis 6, which tells only the remaining time.
+    /// The tolerance for expiry times. It allows for clock skew, and for Redis 6, which reports only the remaining
+    /// time.
     private static final long EXPIRY_TOLERANCE_MILLIS = 2_000;
-    /// The notice of a client's write can arrive after its effect was seen.
+    /// The time to wait for tracking notifications. The notification of a client's write can arrive after the
+    /// comparison has seen the write.
     private static final long NOTICE_MILLIS = 1_000;
 
     /// The result of a comparison.
     ///
-    /// @param equal keys with the same value and expiry time
-    /// @param equalInLength keys that are too large for `DUMP`, and have the same length and expiry time
-    /// @param changedSince keys that differ because they have expired, or clients have written them in the cluster
-    /// @param onlyInCluster keys that Redis lacks, if the cluster had keys before; otherwise these are differences
-    /// @param isCertain false if some of the differences may be writes of clients too
+    /// @param equal the number of keys with the same value and expiry time
+    /// @param equalInLength the number of keys that are too large for `DUMP`, and have the same length and expiry
+    ///     time
+    /// @param changedSince the number of keys that differ because they have expired, or because clients have
+    ///     written them in the cluster
+    /// @param onlyInCluster the number of keys that Redis lacks, if the cluster had keys before the import. If the
+    ///     cluster was empty, such keys count as differences.
+    /// @param isCertain false if some of the differences may also be writes of clients
     public record Result(
             long equal,
             long equalInLength,
@@ -133,7 +142,8 @@ public final class Comparison {
         }
     }
 
-    /// Such a key was written after the check.
+    /// Reports a key that does not fit as missing, unless unfit keys are skipped. Without that option, such a key
+    /// must have been written to Redis after the survey.
     private void noteUnfit(String name) {
         if (!destination.skipsUnfit()) {
             differences.add("missing in the cluster", name);
@@ -162,7 +172,8 @@ public final class Comparison {
         return hasSameLength ? null : "another length";
     }
 
-    /// A key that the scan of Redis did not return must be about to expire, unless the cluster had keys before.
+    /// Checks the cluster's keys that the scan of Redis did not return. If the cluster was empty before the import,
+    /// such a key is a difference unless it is about to expire.
     private void findSurplus(List<Key> keys) throws CommandFailed, InterruptedException {
         List<Key> unseen = keys.stream().filter(key -> !seen.mayContain(key)).toList();
         if (!destination.wasEmpty()) {

@@ -13,11 +13,12 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the followers of all servers until the cluster has every write of Redis. Its methods are called in the order
-/// in which they stand here.
+/// Drives the [Follower] of each Redis server until the cluster has every write of Redis. The caller invokes
+/// [#followUntil] one or more times, then [#finish], and finally [#lateWrites].
 public final class CutOver {
 
-    /// With less lag and fewer stale keys, the rest is applied within a fraction of a second.
+    /// The lag up to which the cluster counts as caught up. Within this limit and [#CLOSE_STALE_KEYS], the
+    /// remaining changes take a fraction of a second to apply.
     private static final long CLOSE_MILLIS = 200;
 
     private static final int CLOSE_STALE_KEYS = 1_000;
@@ -33,8 +34,8 @@ public final class CutOver {
     private long trendNanos = System.nanoTime();
     private long trendBytes;
 
-    /// @param sinceNanos when the snapshots were asked for
-    /// @param say prints a line
+    /// @param sinceNanos the time at which the snapshots were requested
+    /// @param say prints one line for the user
     public CutOver(List<Follower> followers, long sinceNanos, ProgressLine progress, Consumer<String> say) {
         this.followers = List.copyOf(followers);
         this.progress = progress;
@@ -51,7 +52,8 @@ public final class CutOver {
         return sum(Follower::received) - sum(Follower::position);
     }
 
-    /// Follows until the cluster is close behind Redis at a moment when `isWanted`.
+    /// Applies changes until the cluster has nearly caught up with Redis and `isWanted` returns true at the same
+    /// time.
     public void followUntil(BooleanSupplier isWanted) throws CommandFailed, InterruptedException {
         do {
             step();
@@ -85,9 +87,9 @@ public final class CutOver {
         }
     }
 
-    /// Applies the last writes.
+    /// Applies the last writes of Redis.
     ///
-    /// @param stop null to wait until the clients have stopped writing by themselves
+    /// @param stop the means to make Redis reject writes; null to wait until the clients have stopped writing
     public void finish(@Nullable WriteStop stop, FailoverCheck failovers) throws CommandFailed, InterruptedException {
         if (stop == null) {
             awaitQuiet();
@@ -122,6 +124,7 @@ public final class CutOver {
         } while (writes != sum(Follower::writes));
     }
 
+    /// Applies all changes that each server has made up to now.
     private void drain() throws CommandFailed, InterruptedException {
         for (Follower follower : followers) {
             long offset = follower.currentOffset();
@@ -131,12 +134,13 @@ public final class CutOver {
         }
     }
 
-    /// How many changes were applied.
+    /// Returns the number of changes that were applied.
     public long changes() {
         return sum(Follower::changes);
     }
 
-    /// How many writes Redis has accepted since [#finish]. Deletes are not counted, since expiry looks the same.
+    /// Returns the number of writes that Redis has accepted since [#finish]. Deletes are not counted, because they
+    /// cannot be distinguished from expiry.
     public long lateWrites() throws CommandFailed, InterruptedException {
         long late = 0;
         for (Follower follower : followers) {

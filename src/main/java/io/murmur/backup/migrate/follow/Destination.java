@@ -21,12 +21,13 @@ import io.murmur.resp.Reply;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The target cluster while it follows Redis, and what is known about its keys. Not thread-safe.
+/// The target cluster of an import that follows Redis. This class stores copied keys in the cluster, and tracks which
+/// keys may differ there from Redis. Not thread-safe.
 public final class Destination implements AutoCloseable {
 
     private static final int SCAN_COUNT = 1_000;
 
-    /// Takes the keys of the cluster page by page.
+    /// Receives the keys of the cluster, one page at a time.
     @FunctionalInterface
     interface Pages {
         void accept(List<Key> keys) throws CommandFailed, InterruptedException;
@@ -42,7 +43,7 @@ public final class Destination implements AutoCloseable {
     private final Findings skipped = new Findings();
     private boolean wasEmpty = true;
 
-    /// @param skipsUnfit whether a key that does not fit is left out, rather than ending the import
+    /// @param skipsUnfit whether to leave out a key that does not fit, instead of failing the import
     public Destination(TargetCluster cluster, TargetSession session, Fit fit, boolean skipsUnfit) {
         this.cluster = cluster;
         this.session = session;
@@ -51,13 +52,14 @@ public final class Destination implements AutoCloseable {
         this.loader = new KeyLoader(cluster, true);
     }
 
-    /// Notes the keys that the cluster has before the import. A command of Redis must not build on their values.
+    /// Records the keys that the cluster has before the import. A command from Redis must not be replayed on these
+    /// keys, because their values did not come from Redis.
     public void noteEarlierKeys() throws CommandFailed, InterruptedException {
         wasEmpty = false;
         scan(keys -> keys.forEach(earlier::add));
     }
 
-    /// Notes a key of Redis, and whether it is being loaded.
+    /// Adds a key of Redis to [#mayBeMissing] if it is not loaded, or if it or one of its fields can expire.
     public void note(DumpedKey key, boolean isLoaded) {
         if (!isLoaded
                 || key.expiresAt() != DumpedKey.NEVER
@@ -66,7 +68,8 @@ public final class Destination implements AutoCloseable {
         }
     }
 
-    /// Keys that Redis may have while the cluster lacks them, because they have an expiry time or were left out.
+    /// Returns the keys that may exist in Redis but not in the cluster, because they have an expiry time or were
+    /// left out.
     KeyFilter mayBeMissing() {
         return mayBeMissing;
     }
@@ -91,13 +94,15 @@ public final class Destination implements AutoCloseable {
         return fit;
     }
 
-    /// Whether commands on this key can be repeated in one transaction with others of the same namespace.
+    /// Returns whether commands on this key can be replayed, in one transaction with other commands of the same
+    /// namespace.
     boolean takesCommands(Key key) throws CommandFailed, InterruptedException {
         TargetNamespace namespace = cluster.namespaceOf(key);
         return namespace.isRaft() && namespace.together() && !earlier.mayContain(key) && fit.againstName(key) == null;
     }
 
-    /// Makes keys equal to their copies.
+    /// Writes keys that were copied from Redis to the cluster. Deletes a key if its copy has no value, has expired
+    /// or does not fit.
     void store(List<SourceKeys.Copy> copies) throws CommandFailed, InterruptedException {
         long refusedBefore = loader.progress().refused();
         List<TargetCommand> deletes = new ArrayList<>();
@@ -115,7 +120,8 @@ public final class Destination implements AutoCloseable {
         }
     }
 
-    /// Returns whether the value takes the place of the key's old one. The loader skips a value that has expired.
+    /// Queues a value for loading, and returns whether it will replace the key's old value. Returns false if the
+    /// value does not fit, or if it has expired and the loader therefore skips it.
     private boolean load(DumpedKey value) throws CommandFailed, InterruptedException {
         String reason = fit.against(value, Fit.REDIS);
         note(value, reason == null);
@@ -127,7 +133,8 @@ public final class Destination implements AutoCloseable {
         return !Payloads.hasExpired(value);
     }
 
-    /// Handles something new in Redis that does not fit.
+    /// Handles new data in Redis that does not fit: records it as skipped if that is allowed, and otherwise fails
+    /// the import.
     void leaveOut(String name, String reason) throws CommandFailed {
         if (!skipsUnfit) {
             throw unfit(name, reason + "; --skip-unfit leaves it out");
@@ -141,12 +148,12 @@ public final class Destination implements AutoCloseable {
                 "a change in Redis does not fit into the cluster: " + KeyNames.printable(name) + ": " + reason);
     }
 
-    /// The changes that were left out.
+    /// Returns the changes that were left out.
     public List<Findings.Finding> skipped() {
         return skipped.all();
     }
 
-    /// Lists all keys of the cluster.
+    /// Passes all keys of the cluster to `pages`.
     void scan(Pages pages) throws CommandFailed, InterruptedException {
         for (int database = 0; database < cluster.databases(); database++) {
             int in = database;

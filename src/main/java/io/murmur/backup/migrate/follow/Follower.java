@@ -19,26 +19,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 
-/// Applies the changes of one Redis server to the cluster. Not thread-safe. A change takes one of two ways:
+/// Applies the changes of one Redis server to the cluster. [CutOver] drives it. Not thread-safe.
 ///
-/// - It is *repeated*: many commands form one transaction, which `KV.ONCE` executes exactly once.
-/// - Its keys become *stale*, and are *copied* from Redis later. Each copy comes with its replication offsets, so the
-///   changes that it includes are skipped, and all later ones are applied. A change that Redis made while the key
-///   was being read makes the key stale again.
+/// A change is applied in one of two ways:
 ///
-/// A change is copied if it cannot be repeated, fails, uses a stale key, or finds a key missing that may have expired
-/// here before the change arrived. So keys keep their true expiry times, and yet none is lost to a late renewal.
+/// - The command is *replayed*. Many commands form one transaction, which `KV.ONCE` executes exactly once.
+/// - The keys of the command are marked as *stale*, and are *copied* from Redis later. Each copy carries the
+///   replication offsets at which it was read. The follower skips the changes that the copy includes, and applies all
+///   later changes. If Redis changed the key while it was being read, the key becomes stale again.
+///
+/// The follower copies the keys if the command cannot be replayed, fails, or uses a stale key. It also copies them if
+/// a key is missing that may have expired in the cluster before the command arrived. Keys can therefore keep their
+/// real expiry times, and no key is lost because its renewal arrives late.
 public final class Follower {
 
     private static final int BATCH_CHANGES = 1_000;
     private static final int BATCH_BYTES = 1 << 20;
     private static final int COPIES_AT_ONCE = 1_000;
-    /// A key of up to 100 bytes takes less in the two tables.
+    /// An upper bound on the heap space that a key of up to 100 bytes takes in [#stale] and [#copiedAt].
     private static final int STALE_KEY_HEAP_BYTES = 512;
 
-    /// A change that is to be repeated.
+    /// A change that waits to be replayed.
     ///
-    /// @param guarded those of its keys that must exist
+    /// @param guarded the keys that must exist in the cluster for the replay to be valid
     private record Step(Change change, List<Key> guarded) {}
 
     private final ReplicationLink link;
@@ -52,8 +55,8 @@ public final class Follower {
     private long changes;
     private long writes;
 
-    /// @param database in which the stream begins
-    /// @param isOnlySource whether no other server has keys that are imported
+    /// @param database the database that is selected at the start of the stream
+    /// @param isOnlySource whether this is the only server whose keys are imported
     public Follower(ReplicationLink link, int database, Destination destination, boolean isOnlySource)
             throws CommandFailed, InterruptedException, IOException {
         this.link = link;
@@ -63,7 +66,7 @@ public final class Follower {
         this.isOnlySource = isOnlySource;
     }
 
-    /// Does a limited amount of work, and returns whether there was any.
+    /// Applies a limited number of changes and copies. Returns whether there was any work to do.
     boolean step() throws CommandFailed, InterruptedException {
         link.requireAlive();
         long from = link.position();
@@ -76,7 +79,8 @@ public final class Follower {
         }
         repeatBatch();
         boolean hasWorked = link.position() > from || !stale.isEmpty();
-        // While the stream is far behind, a copy would only have to be remembered for longer.
+        // Postpone copying while the follower is far behind. The offsets of each copy must be kept until the stream
+        // reaches them.
         if (link.received() - link.position() < BATCH_BYTES) {
             copiedAt.values().removeIf(offsets -> offsets.after() <= link.position());
             copyStale();
@@ -90,6 +94,7 @@ public final class Follower {
         return hasWorked;
     }
 
+    /// Queues a change for replay, or marks its keys as stale.
     private void take(Change change) throws CommandFailed, InterruptedException {
         changes++;
         writes += change.mayBeExpiry() ? 0 : 1;
@@ -105,7 +110,7 @@ public final class Follower {
         List<Key> guarded = change.overwrites()
                 ? List.of()
                 : change.keys().stream().filter(mayBeMissing::mayContain).toList();
-        // RENAME passes an expiry time on.
+        // Track all keys of the command, because RENAME transfers an expiry time to another key.
         if (change.maySetExpiry() || !guarded.isEmpty()) {
             change.keys().forEach(mayBeMissing::add);
         }
@@ -113,7 +118,7 @@ public final class Follower {
                 .add(new Step(change, guarded));
     }
 
-    /// Whether the last copy of the key includes the change that was just read.
+    /// Returns whether the last copy of the key includes the change that was just read.
     private boolean isInCopy(Key key) {
         SourceKeys.Offsets copy = copiedAt.get(key);
         return copy != null && link.position() <= copy.before();
@@ -139,7 +144,8 @@ public final class Follower {
                 && change.request().weight() <= destination.cluster().valueBytesMax();
     }
 
-    /// A flush must not delete keys that came from elsewhere.
+    /// Replays `FLUSHDB` or `FLUSHALL`. Fails the import if the cluster may have keys from elsewhere, which the
+    /// flush must not delete.
     private void flush(Change change) throws CommandFailed, InterruptedException {
         if (!isOnlySource || !destination.wasEmpty()) {
             throw stream.cannotFollow(change.name());
@@ -166,7 +172,9 @@ public final class Follower {
         batch.clear();
     }
 
-    /// @param replies none if the transaction has failed
+    /// Checks the replies of a replayed batch, and marks the keys of each failed or invalid replay as stale.
+    ///
+    /// @param replies the replies of the transaction; empty if the transaction failed
     private void judge(List<Step> steps, List<Reply> replies) {
         int at = 0;
         for (Step step : steps) {
@@ -196,17 +204,17 @@ public final class Follower {
         });
     }
 
-    /// The offset behind the last change that Redis has made.
+    /// Returns the replication offset after the last change that Redis has made.
     long currentOffset() throws CommandFailed, InterruptedException {
         return link.currentOffset();
     }
 
-    /// The offset up to which changes have arrived from Redis.
+    /// Returns the replication offset up to which changes have arrived from Redis.
     long received() {
         return link.received();
     }
 
-    /// The offset up to which changes were applied, or their keys have become stale.
+    /// Returns the replication offset up to which each change was applied or had its keys marked as stale.
     long position() {
         return link.position();
     }
@@ -215,17 +223,18 @@ public final class Follower {
         return stale.size();
     }
 
-    /// How many changes were read.
+    /// Returns the number of changes read.
     long changes() {
         return changes;
     }
 
-    /// How many of the changes can only come from clients.
+    /// Returns the number of changes that must have come from clients, as opposed to expiry.
     long writes() {
         return writes;
     }
 
-    /// Reads the changes up to the present without applying them, and returns how many can only come from clients.
+    /// Reads the changes up to the current offset of Redis without applying them. Returns how many of them must
+    /// have come from clients.
     long countLateWrites() throws CommandFailed, InterruptedException {
         long late = 0;
         for (long until = currentOffset(); link.position() < until; ) {

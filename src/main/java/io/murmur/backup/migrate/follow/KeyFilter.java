@@ -3,8 +3,8 @@ package io.murmur.backup.migrate.follow;
 import io.murmur.machine.Key;
 import java.util.BitSet;
 
-/// A set of keys in at most 16 MiB, which may claim keys that were never added (a Bloom filter with two bits per key).
-/// That happens to one key in 5,000 after a million were added. Thread-safe.
+/// A Bloom filter for keys, which sets two bits per key and uses at most 16 MiB. After a million keys were added, the
+/// false positive rate is one in 5,000. Thread-safe.
 public final class KeyFilter {
 
     private static final int MASK = (1 << 27) - 1;

@@ -4,7 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
-/// Measures how long ago the oldest change arrived that has not been applied. Not thread-safe.
+/// Measures the replication lag: the time since the arrival of the oldest change that is not applied yet. Not
+/// thread-safe.
 final class Lag {
 
     private static final long SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -13,12 +14,13 @@ final class Lag {
 
     private final Deque<Sample> samples = new ArrayDeque<>();
 
-    /// @param sinceNanos when the first changes may have arrived
+    /// @param sinceNanos the earliest time at which a change may have arrived
+    /// @param received the replication offset that has arrived so far
     Lag(long sinceNanos, long received) {
         samples.add(new Sample(sinceNanos, received));
     }
 
-    /// Notes how many bytes have arrived and were applied by now, and returns the lag.
+    /// Records the replication offsets that are received and applied so far, and returns the lag in milliseconds.
     long millis(long nowNanos, long received, long applied) {
         if (samples.isEmpty() || nowNanos - samples.getLast().nanos() >= SAMPLE_NANOS) {
             samples.add(new Sample(nowNanos, received));

@@ -9,8 +9,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Makes Redis refuse writes, by asking for more replicas than it can have. Unlike `CLIENT PAUSE`, this neither ends by
-/// itself nor executes waiting writes later, and it works in Redis Cluster. Reads go on.
+/// Makes Redis reject writes at the cut-over, by setting `min-replicas-to-write` to an unattainable number. Reads
+/// continue to work.
+///
+/// `CLIENT PAUSE` is not used, because it ends after a timeout and then executes the waiting writes. The setting has
+/// neither problem, and it also works in Redis Cluster.
 public final class WriteStop {
 
     private static final String SETTING = "min-replicas-to-write";
@@ -18,7 +21,8 @@ public final class WriteStop {
 
     private final Map<SourceServer, String> before = new LinkedHashMap<>();
 
-    /// Checks that it will work, and changes nothing.
+    /// Checks that the writes of every server can be stopped, and remembers the current settings. Changes no
+    /// setting.
     public WriteStop(List<SourceServer> servers) throws CommandFailed, InterruptedException {
         for (SourceServer server : servers) {
             if (!SourceServer.isPrimary(server.require("ROLE"))) {
@@ -39,7 +43,8 @@ public final class WriteStop {
         return new CommandFailed(ExitCode.USAGE, "--stop-writes cannot work, because " + reason);
     }
 
-    /// Fails if an earlier import has stopped the writes of a server. The cluster can have newer data by now.
+    /// Fails if an earlier import has stopped the writes of a server, because the cluster may have newer data than
+    /// Redis by now.
     public static void refuseEarlierStop(List<SourceServer> servers) throws CommandFailed, InterruptedException {
         for (SourceServer server : servers) {
             if (isStopped(server)) {
@@ -63,7 +68,8 @@ public final class WriteStop {
         }
     }
 
-    /// Checks that the servers still refuse writes. A replica ignores the setting, and a restart forgets it.
+    /// Checks that the servers still reject writes. A server ignores the setting after it becomes a replica, and
+    /// loses the setting in a restart.
     public void requireInForce() throws CommandFailed, InterruptedException {
         for (SourceServer server : before.keySet()) {
             if (!SourceServer.isPrimary(server.require("ROLE")) || !isStopped(server)) {
@@ -80,7 +86,7 @@ public final class WriteStop {
         return Words.number(Words.field(server.ask("CONFIG", "GET", SETTING), SETTING), 0) == UNREACHABLE;
     }
 
-    /// Lets the servers accept writes again, and returns whether all do.
+    /// Restores the original setting on every server, and returns whether that succeeded everywhere.
     boolean undo() throws InterruptedException {
         boolean isUndone = true;
         for (Map.Entry<SourceServer, String> server : before.entrySet()) {
@@ -93,7 +99,7 @@ public final class WriteStop {
         return isUndone;
     }
 
-    /// The command with which the user can let Redis accept writes again.
+    /// Returns the command with which the user can make Redis accept writes again.
     String undoCommand() {
         return "CONFIG SET " + SETTING + " " + before.values().iterator().next();
     }

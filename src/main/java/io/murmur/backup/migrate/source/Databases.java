@@ -9,8 +9,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the databases of a server that may have keys. Proxies and managed services can leave them out of
-/// `INFO keyspace`, so this also tries which ones can be selected.
+/// Finds the databases of a Redis server that may have keys. Proxies and managed services can omit databases from
+/// `INFO keyspace`, so this class also probes which databases can be selected.
 final class Databases {
 
     private static final Pattern LISTED = Pattern.compile("(?m)^db(\\d{1,9}):");
@@ -25,7 +25,8 @@ final class Databases {
                 .toList();
         SortedSet<Integer> found = new TreeSet<>(listed);
         found.add(0);
-        // A proxy that ignores SELECT would show the same keys in every database.
+        // If even this number is accepted, a proxy ignores SELECT. Probing would then find the same keys in every
+        // database.
         if (refusal(server, Integer.MAX_VALUE) == null) {
             return found;
         }
@@ -34,7 +35,7 @@ final class Databases {
             if (refusal == null) {
                 found.add(database);
             } else if (listed.isEmpty() && refusal.code().equals("NOPERM")) {
-                // The database may exist, and nothing tells whether it has keys.
+                // Fail, because the database may exist and there is no way to learn whether it has keys.
                 server.required("SELECT or SCAN", refusal);
             } else {
                 break;
@@ -43,6 +44,7 @@ final class Databases {
         return found;
     }
 
+    /// Selects and scans a database. Returns the first error, or null if both commands succeed.
     private static Reply.@Nullable Failure refusal(SourceServer server, int database)
             throws CommandFailed, InterruptedException {
         for (Reply reply :

@@ -10,17 +10,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Notices that another server has taken over from a source. The new primary accepts writes that the import can neither
-/// stop nor wait for.
+/// Detects a failover of Redis during an import. After a failover, the new primary accepts writes that the import can
+/// neither stop nor wait for.
 public final class FailoverCheck {
 
     private static final int REPLICAS_AT = 2;
 
     private final SourceServers servers;
-    /// The servers that were primaries at the start, with their replicas.
+    /// The servers that were primaries at the start, each with the addresses of its replicas.
     private final Map<SourceServer, List<Address>> primaries = new LinkedHashMap<>();
 
-    /// Notes the present roles.
+    /// Records the current role and replicas of each server.
     public FailoverCheck(SourceServers servers) throws CommandFailed, InterruptedException {
         this.servers = servers;
         for (SourceServer server : servers.all()) {
@@ -31,7 +31,7 @@ public final class FailoverCheck {
         }
     }
 
-    /// Leaves out replicas without a port, such as the importer.
+    /// Returns the replicas in a reply to `ROLE`. Omits replicas that announce no port, such as this importer.
     private static List<Address> replicasIn(Reply role) {
         return Words.elements(Words.elements(role).get(REPLICAS_AT)).stream()
                 .map(Words::elements)
@@ -40,7 +40,7 @@ public final class FailoverCheck {
                 .toList();
     }
 
-    /// Checks that all writes of clients still pass through the sources.
+    /// Checks that no failover has happened, so that all writes of clients still pass through the source servers.
     public void requireNone() throws CommandFailed, InterruptedException {
         for (Map.Entry<SourceServer, List<Address>> primary : primaries.entrySet()) {
             SourceServer server = primary.getKey();
@@ -48,10 +48,12 @@ public final class FailoverCheck {
             if (!SourceServer.isPrimary(role)) {
                 throw failedOver(server + " has become a replica");
             }
-            // A primary learns only later that its replica was promoted.
+            // Also check the replicas that have disconnected, because a primary does not learn at once that its
+            // replica was promoted.
             List<Address> watched = new ArrayList<>(replicasIn(role));
             for (Address replica : primary.getValue()) {
-                // An unreachable replica is dropped, because its timeout must not recur while writes are stopped.
+                // Stop watching an unreachable replica, so that a later check does not wait for its timeout while
+                // writes are stopped.
                 if (!watched.contains(replica) && checkDisconnected(replica, server)) {
                     watched.add(replica);
                 }

@@ -3,15 +3,15 @@ package io.murmur.backup.migrate.source;
 import io.murmur.tool.CommandFailed;
 import io.murmur.encoding.rdb.RdbEntry;
 
-/// Keys that can be read more than once.
+/// A source of keys for an import, such as an RDB file or a scan of a server. It can be read more than once.
 public interface KeySource {
 
-    /// Takes the entries one by one.
+    /// Receives the entries one at a time.
     @FunctionalInterface
     interface Sink {
         void accept(RdbEntry entry) throws CommandFailed, InterruptedException;
     }
 
-    /// Reads all entries.
+    /// Reads all entries from the beginning, and passes each to `sink`.
     void forEach(Sink sink) throws CommandFailed, InterruptedException;
 }

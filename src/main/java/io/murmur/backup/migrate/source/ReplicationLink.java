@@ -18,12 +18,15 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Acts as a replica of one Redis server (`PSYNC`). A thread of its own writes the snapshot and then the stream of
-/// changes to disk as fast as they arrive, so that the server never has to buffer them. After a lost connection it
-/// continues at the same byte.
+/// Acts as a replica of one Redis server, using `PSYNC`. A dedicated thread writes the snapshot and then the stream
+/// of changes to disk as fast as they arrive, so that the server never has to buffer them. After a lost connection,
+/// the link resumes at the same offset.
 ///
-/// It announces no port, so Sentinel cannot promote it. It acknowledges offset 0, so `WAIT` does not count it and
-/// `FAILOVER` does not choose it. A server that shuts down would wait for its acknowledgement, so it disconnects then.
+/// Redis must not rely on this replica:
+///
+/// - The link announces no port, so Sentinel cannot promote it.
+/// - The link always acknowledges offset 0, so `WAIT` does not count it and `FAILOVER` does not choose it.
+/// - The link disconnects when the server shuts down, because the server would otherwise wait for an acknowledgement.
 public final class ReplicationLink implements AutoCloseable {
 
     private static final int BUFFER_BYTES = 64 << 10;
@@ -48,7 +51,7 @@ public final class ReplicationLink implements AutoCloseable {
     private volatile boolean isServerStopping;
     private volatile boolean isClosed;
 
-    /// @param directory for the files
+    /// @param directory the directory for the temporary files that hold the snapshot and the changes
     public ReplicationLink(SourceServer server, Path directory) throws IOException {
         this.server = server;
         this.directory = directory;
@@ -57,9 +60,9 @@ public final class ReplicationLink implements AutoCloseable {
         this.changes = new RespReader(spool);
     }
 
-    /// Asks for a snapshot, and begins to receive it.
+    /// Requests a snapshot, and starts the thread that receives it.
     ///
-    /// @return null, or the error with which the server has refused
+    /// @return null on success, or the error with which the server rejected the request
     public @Nullable String start() throws InterruptedException {
         try {
             String answer = synchronize(-1);
@@ -70,7 +73,7 @@ public final class ReplicationLink implements AutoCloseable {
             replicationId = words[1];
             firstOffset = Long.parseLong(words[2]);
         } catch (IOException closed) {
-            // Some proxies end the connection at a command that they do not know.
+            // Some proxies close the connection when they receive an unknown command.
             return String.valueOf(closed.getMessage());
         }
         Thread.ofPlatform().name("murmur-import-link").daemon(true).start(this::run);
@@ -90,13 +93,13 @@ public final class ReplicationLink implements AutoCloseable {
         RedisConnection open = server.connect();
         connection = open;
         open.ask("REPLCONF", "capa", "eof", "capa", "psync2");
-        // Valkey 9 sends its new types only to replicas that state its version.
+        // Valkey 9 sends its new data types only to replicas that announce a matching version.
         open.ask("REPLCONF", "version", "9.0.0");
         open.send(List.of("PSYNC", replicationId, Long.toString(offset)));
         return nextLine(open.input());
     }
 
-    /// The server sends empty lines while it prepares a snapshot.
+    /// Returns the next line that is not empty. The server sends empty lines while it prepares a snapshot.
     private static String nextLine(RespReader in) throws IOException {
         String line = in.line();
         while (line.isEmpty()) {
@@ -140,11 +143,12 @@ public final class ReplicationLink implements AutoCloseable {
         return open.input();
     }
 
-    /// A snapshot follows its length, or ends with a random mark if the server sends it while it is being made.
+    /// Receives the snapshot into [#file]. The server either announces the length first, or streams the snapshot
+    /// while creating it and ends it with a random marker.
     private void receiveSnapshot(RespReader in) throws IOException {
         String header = nextLine(in);
         if (!header.startsWith("$")) {
-            throw new IOException("it has sent no snapshot but " + header);
+            throw new IOException("the server sent this instead of a snapshot: " + header);
         } else if (!header.startsWith("$EOF:")) {
             for (long length = Long.parseLong(header.substring(1)); snapshotBytes < length; ) {
                 store(in.read(buffer, 0, (int) Math.min(BUFFER_BYTES, length - snapshotBytes)));
@@ -152,7 +156,8 @@ public final class ReplicationLink implements AutoCloseable {
             return;
         }
         byte[] mark = header.substring("$EOF:".length()).getBytes(StandardCharsets.US_ASCII);
-        // The last bytes are held back until they prove not to be the mark. Changes come only after an acknowledgement.
+        // Keep the last bytes in the buffer until it is clear that they are not the marker. Nothing follows the
+        // marker, because the server sends changes only after an acknowledgement.
         for (int held = 0; !Arrays.equals(buffer, 0, held, mark, 0, mark.length); ) {
             int filled = held + in.read(buffer, held, BUFFER_BYTES - held);
             held = Math.min(filled, MARK_BYTES);
@@ -172,7 +177,7 @@ public final class ReplicationLink implements AutoCloseable {
         }
     }
 
-    /// Returns when the connection is lost.
+    /// Appends incoming changes to the spool until the connection is lost or the link is closed.
     private void receiveChanges() {
         try {
             for (RespReader in = input(); !isClosed; ) {
@@ -221,7 +226,7 @@ public final class ReplicationLink implements AutoCloseable {
                 Pause.millis(ACKNOWLEDGE_MILLIS);
             }
         } catch (InterruptedException _) {
-            // The server will drop the connection, and the receiving thread notices that.
+            // Without acknowledgements, the server drops the connection, and the receiving thread handles that.
         }
     }
 
@@ -247,7 +252,7 @@ public final class ReplicationLink implements AutoCloseable {
                 open.send(List.of("REPLCONF", "ACK", "0"));
             }
         } catch (IOException _) {
-            // The receiving thread notices it too, and reconnects.
+            // The receiving thread gets an error too, and reconnects.
         }
     }
 
@@ -260,7 +265,7 @@ public final class ReplicationLink implements AutoCloseable {
         }
     }
 
-    /// Checks that the link has not failed for good.
+    /// Throws if the link has failed permanently.
     public void requireAlive() throws CommandFailed {
         String reason = failure;
         if (reason != null) {
@@ -268,7 +273,7 @@ public final class ReplicationLink implements AutoCloseable {
         }
     }
 
-    /// The offset behind the last change that the server has made.
+    /// Returns the replication offset after the last change that the server has made.
     public long currentOffset() throws CommandFailed, InterruptedException {
         long received = received();
         long offset = server.offset();
@@ -276,9 +281,10 @@ public final class ReplicationLink implements AutoCloseable {
         return offset;
     }
 
-    /// Checks an offset that the server has reported. Its other connections can notice a restart before this one.
+    /// Throws if an offset that the server has reported shows that the server has restarted. Another connection can
+    /// see such an offset before this link notices the restart.
     ///
-    /// @param received the result of [#received] before the server was asked
+    /// @param received the result of [#received] from before the offset was requested
     public void requireContinuous(long offset, long received) throws CommandFailed {
         if (offset < received) {
             throw broken("Redis has restarted, and has lost changes");
@@ -293,7 +299,7 @@ public final class ReplicationLink implements AutoCloseable {
         return server;
     }
 
-    /// How much of the snapshot has arrived.
+    /// Returns the number of snapshot bytes that have arrived.
     public long snapshotBytes() {
         return snapshotBytes;
     }
@@ -302,7 +308,7 @@ public final class ReplicationLink implements AutoCloseable {
         return hasSnapshot;
     }
 
-    /// The snapshot, once it [has arrived][#hasSnapshot].
+    /// Returns the snapshot. May be called only after [#hasSnapshot] has returned true.
     public Snapshot snapshot() {
         return new Snapshot("the snapshot of " + server, file);
     }
@@ -312,17 +318,17 @@ public final class ReplicationLink implements AutoCloseable {
         file.close();
     }
 
-    /// The replication offset up to which changes have arrived.
+    /// Returns the replication offset up to which changes have arrived.
     public long received() {
         return firstOffset + spool.written();
     }
 
-    /// The replication offset behind the last result of [#next].
+    /// Returns the replication offset after the command that [#next] returned last.
     public long position() {
         return firstOffset + changes.position();
     }
 
-    /// The next command of the stream. It waits until all of the command has arrived.
+    /// Returns the next command of the stream. Blocks until the whole command has arrived.
     public Request next() throws CommandFailed {
         try {
             List<Reply> words = Words.elements(changes.reply());

@@ -5,7 +5,8 @@ import io.murmur.tool.redis.Words;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// Asks a server whether it is shutting down, over a connection of its own. Not thread-safe.
+/// Asks a Redis server whether it is shutting down, over a separate connection. [ReplicationLink] polls it. Not
+/// thread-safe.
 final class ShutdownProbe implements AutoCloseable {
 
     private final SourceServer server;
@@ -15,7 +16,8 @@ final class ShutdownProbe implements AutoCloseable {
         this.server = server;
     }
 
-    /// Whether the server is waiting for its replicas before it exits; false if it does not answer.
+    /// Returns whether the server is waiting for its replicas before it exits. Returns false if the server does not
+    /// reply.
     boolean isShuttingDown() {
         try {
             RedisConnection open = connection == null ? server.connect() : connection;

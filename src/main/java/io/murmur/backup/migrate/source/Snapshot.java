@@ -12,7 +12,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.Objects;
 
-/// The keys of an open RDB file.
+/// A [KeySource] that reads an open RDB file. The file is either the user's or a snapshot that was received from a
+/// server.
 public final class Snapshot implements KeySource {
 
     private final String name;
@@ -21,7 +22,7 @@ public final class Snapshot implements KeySource {
     private int streamDatabase;
     private boolean hasChecksum;
 
-    /// @param name for error messages
+    /// @param name the name of the file in error messages
     public Snapshot(String name, FileChannel file) {
         this.name = name;
         this.file = file;
@@ -57,12 +58,13 @@ public final class Snapshot implements KeySource {
         }
     }
 
-    /// The database in which the changes after this snapshot begin. It is known after [#forEach].
+    /// Returns the database that is selected at the start of the replication stream after this snapshot. Valid only
+    /// after [#forEach].
     public int streamDatabase() {
         return streamDatabase;
     }
 
-    /// Whether [#forEach] could verify a checksum.
+    /// Returns whether the file has a checksum, which [#forEach] has verified. Valid only after [#forEach].
     public boolean hasChecksum() {
         return hasChecksum;
     }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the current keys of one server with `SCAN` and `DUMP`. A scan can return a key twice.
+/// Reads the current keys of one Redis server with `SCAN` and `DUMP`. A scan can return a key twice.
 public final class SourceKeys implements KeySource {
 
     private static final int SCAN_COUNT = 250;
@@ -23,17 +23,17 @@ public final class SourceKeys implements KeySource {
     private static final int BATCH_KEYS_FIRST = 16;
     private static final int BATCH_KEYS_MAX = 1_000;
 
-    /// The replication offsets around the reading of a key. The copy includes all changes up to `before`, and none
-    /// beyond `after`.
+    /// The server's replication offsets just before and just after a key was read. The copy includes all changes up
+    /// to `before`, and no change beyond `after`.
     public record Offsets(long before, long after) {}
 
-    /// A key as it was read.
+    /// The state of a key at the time when it was read.
     ///
-    /// @param value null if the key did not exist
-    /// @param offsets zeros if they were not asked for
+    /// @param value the value and expiry time; null if the key did not exist
+    /// @param offsets the replication offsets; zeros if the caller did not request them
     public record Copy(Key key, @Nullable DumpedKey value, Offsets offsets) {}
 
-    /// Takes copies in batches, none of which is empty.
+    /// Receives copies in batches. A batch is never empty.
     @FunctionalInterface
     public interface Batches {
         void accept(List<Copy> copies) throws CommandFailed, InterruptedException;
@@ -49,7 +49,7 @@ public final class SourceKeys implements KeySource {
                 && refusal.code().equals("ERR"));
     }
 
-    /// Whether expiry times are exact. Redis 6 tells only the remaining time.
+    /// Returns whether the server reports absolute expiry times. Redis 6 reports only the remaining time.
     public boolean hasExactExpiry() {
         return hasExactExpiry;
     }
@@ -92,7 +92,7 @@ public final class SourceKeys implements KeySource {
         });
     }
 
-    /// Why no key of Murmur can have this name; null if one can.
+    /// Returns the reason why Murmur cannot store a key with this name and database, or null if it can.
     public static @Nullable Foreign foreignName(int database, byte[] name) {
         if (database < Key.DATABASES && (database > 0 || !Key.isReserved(name))) {
             return null;
@@ -103,10 +103,11 @@ public final class SourceKeys implements KeySource {
                 : new Foreign(text + " (database " + database + ")", "a database above 15");
     }
 
-    /// Reads keys in batches of a few megabytes, or of one larger value.
+    /// Reads keys in batches. A batch holds a few megabytes, or a single larger value.
     ///
-    /// `MEMORY USAGE` sizes the batches, so that Redis need not buffer more either. It is only an estimate, and
-    /// can be refused. If a batch proves too large, its rest is dropped and read again in smaller batches.
+    /// The batches are sized with `MEMORY USAGE`, which also limits the replies that Redis must buffer. That
+    /// command only gives an estimate, and the server may reject it. If a batch turns out to be too large, its
+    /// remaining replies are dropped, and those keys are read again in smaller batches.
     public void read(List<Key> keys, boolean withOffsets, Batches batches) throws CommandFailed, InterruptedException {
         List<Long> sizes = ask(keys, key -> List.of(Words.request("MEMORY", "USAGE", key.name()))).stream()
                 .map(replies -> Words.number(replies.getFirst(), 0))
@@ -123,7 +124,8 @@ public final class SourceKeys implements KeySource {
         }
     }
 
-    /// Reads at least the first key. It uses no transaction, because Redis refuses those above `maxmemory`.
+    /// Reads as many of the keys as fit into a batch, and at least the first key. It uses no transaction, because
+    /// Redis rejects transactions when it is above `maxmemory`.
     private List<Copy> readFirst(List<Key> keys, boolean withOffsets) throws CommandFailed, InterruptedException {
         List<Copy> copies = new ArrayList<>();
         for (List<Reply> replies : ask(keys, key -> commandsFor(key, withOffsets))) {
@@ -151,7 +153,8 @@ public final class SourceKeys implements KeySource {
         return SourceServer.offsetIn(server.required("ROLE", role));
     }
 
-    /// Sends commands for each key in one pipeline. Returns the replies by key, for as many keys as fit into a batch.
+    /// Sends the commands for all keys in one pipeline. Returns the replies grouped by key, for as many keys as fit
+    /// into a batch.
     private List<List<Reply>> ask(List<Key> keys, Function<Key, List<Request>> commands)
             throws CommandFailed, InterruptedException {
         List<Request> requests = new ArrayList<>();

@@ -17,23 +17,24 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// One Redis server that keys are imported from, with a connection for commands that are safe to retry. Not
-/// thread-safe, except for [#connect] and [#waitsAfter].
+/// A client for one Redis server that keys are imported from. It retries automatically, so it must be used only for
+/// commands that are safe to execute twice. Not thread-safe, except for [#connect] and [#waitsAfter].
 public final class SourceServer implements AutoCloseable {
 
-    /// The default of `repl-timeout`. A primary sends something to its replicas every ten seconds.
+    /// The read timeout, which equals the default `repl-timeout` of Redis. A primary sends data to its replicas at
+    /// least every ten seconds.
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
 
     private static final int ATTEMPTS = 20;
     private static final long PAUSE_MILLIS = 500;
     private static final int REPLICA_OFFSET_AT = 4;
 
-    /// The codes of a server that runs a long script, or loads its data.
+    /// The error codes of a server that is running a long script or loading its data.
     private static final List<String> TEMPORARY = List.of("BUSY", "LOADING");
-    /// Ten minutes.
+    /// The number of retries after such errors. Together they take ten minutes.
     private static final int TEMPORARY_ATTEMPTS = 1_200;
 
-    /// Keeps the first replies of a pipeline.
+    /// Keeps the replies of a pipeline up to a size limit, and drops the rest.
     private static final class BoundedReplies {
 
         private final List<Reply> kept = new ArrayList<>();
@@ -61,34 +62,35 @@ public final class SourceServer implements AutoCloseable {
     private @Nullable RedisConnection connection;
     private boolean hasAnswered;
 
-    /// @param say prints a line
+    /// @param say prints one line for the user
     SourceServer(Address address, RedisLogin login, Consumer<String> say) {
         this.address = address;
         this.login = login;
         this.say = say;
     }
 
-    /// Another server with the same login.
+    /// Returns a client for another server that uses the same login.
     SourceServer at(Address other) {
         return new SourceServer(other, login, say);
     }
 
-    /// A new connection that has logged in.
+    /// Opens a new connection and logs in.
     RedisConnection connect() throws IOException {
         return new RedisConnection(address.host(), address.port(), login, READ_TIMEOUT);
     }
 
-    /// Sends a command. The words are those of [Words#request].
+    /// Sends a command and returns its reply, which can be an error. [Words#request] converts the words to
+    /// arguments.
     public Reply ask(Object... words) throws CommandFailed, InterruptedException {
         return exchange(List.of(Words.request(words))).getFirst();
     }
 
-    /// Like [#ask], but an error is a failure.
+    /// Sends a command like [#ask], but throws [CommandFailed] if the reply is an error.
     public Reply require(Object... words) throws CommandFailed, InterruptedException {
         return required(words[0].toString(), ask(words));
     }
 
-    /// Returns the reply unless it is an error.
+    /// Returns the reply, or throws [CommandFailed] if it is an error.
     Reply required(String command, Reply reply) throws CommandFailed {
         if (!(reply instanceof Reply.Failure failure)) {
             return reply;
@@ -100,7 +102,8 @@ public final class SourceServer implements AutoCloseable {
         throw new CommandFailed(ExitCode.FAILURE, this + " has refused the command " + command + ": " + failure.text());
     }
 
-    /// The failure when slots of a Redis Cluster move, after which the changes of two servers have no common order.
+    /// Returns the failure to report when slots of a Redis Cluster have moved. The import cannot continue, because
+    /// the changes of two servers have no common order.
     public CommandFailed slotsMoved() {
         return new CommandFailed(
                 ExitCode.FAILURE, "slots of " + this + " have moved during the import; start again when none moves");
@@ -113,12 +116,13 @@ public final class SourceServer implements AutoCloseable {
                         + SourceUrl.PASSWORD_VARIABLE + ": " + error);
     }
 
-    /// Sends commands as a pipeline, and all of them again if the connection is lost or the server is busy.
+    /// Sends commands as a pipeline. Retries the whole pipeline if the connection is lost or the server is busy.
     List<Reply> exchange(List<Request> requests) throws CommandFailed, InterruptedException {
         return exchange(requests, Long.MAX_VALUE);
     }
 
-    /// The same, but once the strings in the replies exceed `bytesMax`, the result ends before the next string.
+    /// Sends commands as a pipeline, with retries, and limits the size of the result. Once the bulk strings in the
+    /// replies exceed `bytesMax`, the result ends before the next bulk string.
     List<Reply> exchange(List<Request> requests, long bytesMax) throws CommandFailed, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             List<Reply> replies = send(requests, bytesMax);
@@ -134,7 +138,7 @@ public final class SourceServer implements AutoCloseable {
         }
     }
 
-    /// Pauses and returns true if a command with this error should be sent again.
+    /// Decides whether to retry a command after this error. If so, waits before returning true.
     boolean waitsAfter(String error, int attempt) throws InterruptedException {
         if (!TEMPORARY.contains(error.split(" ", 2)[0]) || attempt > TEMPORARY_ATTEMPTS) {
             return false;
@@ -170,7 +174,7 @@ public final class SourceServer implements AutoCloseable {
         }
     }
 
-    /// A field of `INFO replication`; empty if the server does not tell it.
+    /// Returns a field of `INFO replication`, or an empty string if the server does not report it.
     String replicationField(String name) throws CommandFailed, InterruptedException {
         return Words.text(require("INFO", "replication"))
                 .lines()
@@ -180,7 +184,7 @@ public final class SourceServer implements AutoCloseable {
                 .orElse("");
     }
 
-    /// How many bytes of changes the server has produced for replicas.
+    /// Returns the replication offset: the number of bytes of changes that the server has produced for replicas.
     public long offset() throws CommandFailed, InterruptedException {
         return offsetIn(require("ROLE"));
     }
@@ -189,7 +193,7 @@ public final class SourceServer implements AutoCloseable {
         return Words.number(Words.elements(role).get(isPrimary(role) ? 1 : REPLICA_OFFSET_AT), 0);
     }
 
-    /// Whether a reply of `ROLE` is that of a primary.
+    /// Returns whether a reply to `ROLE` comes from a primary.
     public static boolean isPrimary(Reply role) {
         return Words.text(Words.elements(role).getFirst()).equals("master");
     }

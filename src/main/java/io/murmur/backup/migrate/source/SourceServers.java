@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// The servers that have the keys: one, or the primaries of a Redis Cluster.
+/// The Redis servers that an import reads from: a single server, or all primaries of a Redis Cluster.
 public final class SourceServers implements AutoCloseable {
 
     private final SourceUrl url;
@@ -26,9 +26,9 @@ public final class SourceServers implements AutoCloseable {
         this.named = new SourceServer(url.address(), url.login(), say);
     }
 
-    /// Connects to the server of the URL, and asks it for the others.
+    /// Connects to the server that the URL names. If it belongs to a Redis Cluster, also discovers the primaries.
     ///
-    /// @param say prints a line
+    /// @param say prints one line for the user
     public static SourceServers find(SourceUrl url, Consumer<String> say) throws CommandFailed, InterruptedException {
         SourceServers found = new SourceServers(url, say);
         try {
@@ -58,7 +58,8 @@ public final class SourceServers implements AutoCloseable {
         requireUpToDate();
     }
 
-    /// A proxy or a managed service may leave the mode out of `INFO`.
+    /// Returns whether the server belongs to a Redis Cluster. Falls back to `CLUSTER SLOTS`, because a proxy or a
+    /// managed service may omit the mode from `INFO`.
     private boolean isCluster(String facts) throws CommandFailed, InterruptedException {
         return facts.contains("_mode:")
                 ? facts.contains("_mode:cluster")
@@ -78,7 +79,7 @@ public final class SourceServers implements AutoCloseable {
         }
     }
 
-    /// The primary of each slot.
+    /// Returns the address of the primary of each slot.
     private List<Address> askOwners() throws CommandFailed, InterruptedException {
         Address[] bySlot = new Address[SlotHash.SLOTS];
         for (Reply range : Words.elements(named.require("CLUSTER", "SLOTS"))) {

@@ -16,10 +16,11 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/// Where a Redis server is, and how to log in: `redis://[[user]:password@]host[:port]`, or `rediss://` for TLS.
+/// The address and login of a Redis server, parsed from `redis://[[user]:password@]host[:port]`. The scheme
+/// `rediss://` selects TLS.
 public record SourceUrl(Address address, RedisLogin login) {
 
-    /// The variable of the environment that can hold the password.
+    /// The environment variable that can hold the password.
     public static final String PASSWORD_VARIABLE = "MURMUR_SOURCE_PASSWORD";
 
     private static final Pattern URL = Pattern.compile(
@@ -28,15 +29,15 @@ public record SourceUrl(Address address, RedisLogin login) {
     private static final int USUAL_PORT = 6379;
     private static final int PORT_MAX = 65_535;
 
-    /// Whether the text is meant as a URL rather than a file.
+    /// Returns whether the text looks like a URL rather than a file name.
     public static boolean isUrl(String text) {
         return text.matches("(?s)[a-zA-Z+-]+://.*");
     }
 
-    /// Parses a URL. Errors do not quote it, because it can have a password.
+    /// Parses a URL. Error messages do not quote the URL, because it can contain a password.
     ///
-    /// @param password is used if the URL has none
-    /// @param authorities signed the certificate of the server; null for those that Java trusts
+    /// @param password the password to use if the URL has none
+    /// @param authorities the CA certificates for the server; null for those that the JVM trusts
     public static SourceUrl parse(String text, @Nullable String password, @Nullable Path authorities)
             throws CommandFailed {
         Matcher url = URL.matcher(text);

@@ -12,7 +12,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/// A queue of bytes on disk, from one writing thread to one reading thread. It frees the space of what was read.
+/// A queue of bytes on disk, with one writing thread and one reading thread. It buffers the replication stream of a
+/// [ReplicationLink]. The bytes are stored in segment files, and each segment is deleted once it has been read.
 final class Spool extends InputStream {
 
     private static final int SEGMENT_BYTES = 64 << 20;
@@ -27,7 +28,8 @@ final class Spool extends InputStream {
         this.directory = directory;
     }
 
-    /// A file that only this user can read, and that disappears with the process.
+    /// Opens a temporary file that only the current user can read. The file is deleted when it is closed or the
+    /// process exits.
     static FileChannel temporaryFile(Path directory) throws IOException {
         return FileChannel.open(
                 Files.createTempFile(directory, "murmur-import", ""),
@@ -50,12 +52,13 @@ final class Spool extends InputStream {
         notifyAll();
     }
 
-    /// How many bytes were appended in all.
+    /// Returns the total number of bytes appended.
     synchronized long written() {
         return written;
     }
 
-    /// No more bytes will come. The reader gets `cause` in place of waiting.
+    /// Ends the queue. After the reader has consumed the remaining bytes, it gets `cause` instead of waiting for
+    /// more.
     synchronized void fail(IOException cause) {
         failure = cause;
         notifyAll();
@@ -67,7 +70,7 @@ final class Spool extends InputStream {
         return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
     }
 
-    /// Waits for at least one byte.
+    /// Reads from the queue. Blocks until at least one byte is available.
     @Override
     public synchronized int read(byte[] into, int offset, int length) throws IOException {
         while (consumed == written) {

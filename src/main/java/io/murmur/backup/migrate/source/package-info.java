@@ -1,6 +1,7 @@
-/// Reads from Redis: snapshots, the stream of changes that a replica gets, and single keys.
+/// Reads from Redis for an import: snapshots, the replication stream, and individual keys.
 ///
-/// [io.murmur.backup.migrate.source.SourceServers] finds the servers. This package does not know the target cluster.
+/// [SourceServers] finds the servers, [ReplicationLink] replicates from a server, and [SourceKeys] reads keys with
+/// `SCAN` and `DUMP`. This package does not know the target cluster.
 @NullMarked
 package io.murmur.backup.migrate.source;
 
