@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -81,13 +82,15 @@ public final class ClusterReader implements AutoCloseable {
                 new CutReader(calls, space, space.groups(), pace).drain();
             }
         }
+        IncompleteKeyDetector detector = new IncompleteKeyDetector(sink);
         for (Layout.Space space : layout.namespaces()) {
             if (space.isRaft()) {
-                readRaft(space, sink);
+                readRaft(space, detector);
             } else {
-                readPaged(space, sink);
+                readPaged(space, detector);
             }
         }
+        Optional.ofNullable(detector.warning()).ifPresent(warnings::add);
         if (fences != null) {
             updateTokens(fences);
         }

@@ -5,7 +5,7 @@ import io.murmur.encoding.rdb.DumpedKey;
 /// A special expiry time that marks a key as incomplete while several commands load it. The first command sets the
 /// mark, and the last command replaces it with the real expiry time. After an interruption, the next run uses the
 /// mark to distinguish an incomplete key from a key that a client has changed.
-final class LoadingMark {
+public final class LoadingMark {
 
     /// The usual mark: a time in the year 8765.
     private static final long FAR_MILLIS = 214_444_444_444_444L;
@@ -31,11 +31,17 @@ final class LoadingMark {
                 : FAR_MILLIS;
     }
 
+    /// Returns whether an expiry time is the mark in the year 8765. Only this mark can be recognized without knowing
+    /// the key's real expiry time.
+    public static boolean isFarMark(long expiresAt) {
+        return Math.abs(expiresAt - FAR_MILLIS) <= FAR_TOLERANCE_MILLIS;
+    }
+
     /// Returns whether `found`, the key's expiry time in the cluster, is a mark.
     static boolean matches(long found, DumpedKey key, TargetNamespace namespace) {
         long tolerance = key.siblings().isEmpty() ? 0 : NEAR_TOLERANCE_MILLIS;
         return found != key.expiresAt()
-                && (Math.abs(found - FAR_MILLIS) <= FAR_TOLERANCE_MILLIS
+                && (isFarMark(found)
                         || Math.abs(found - of(key, namespace)) <= tolerance);
     }
 }
