@@ -81,6 +81,7 @@ final class KeyImport {
         if (!advice.isEmpty()) {
             throw new CommandFailed(ExitCode.FAILURE, "nothing was imported, because " + String.join("; and ", advice));
         } else if (settings.isDryRun()) {
+            warnIfOldValuesRemain(found);
             output.say("This was a dry run. Nothing was written.");
         }
         return !settings.isDryRun();
@@ -103,9 +104,17 @@ final class KeyImport {
             }
         }
         output.loaded(result, sinceNanos);
+        warnIfOldValuesRemain(found);
         if (result.refused() > 0) {
             throw new CommandFailed(
                     ExitCode.FAILURE, "the import is incomplete, because the cluster has refused the keys above");
+        }
+    }
+
+    /// Warns that `--replace` does not apply to skipped keys, because the user may expect no old value to remain.
+    private void warnIfOldValuesRemain(Survey.Report found) {
+        if (settings.replaces() && !found.unfit().isEmpty() && !isTargetEmpty()) {
+            output.say("Existing values of the skipped keys stay unchanged in the cluster, even with --replace.");
         }
     }
 

@@ -236,6 +236,16 @@ final class ImportCommandTest {
     }
 
     @Test
+    void saysThatSkippedKeysKeepTheirOldValues() throws IOException {
+        send(redis, "RPUSH active:unfit a");
+        send(murmur, "SET active:unfit old");
+        murmurImport()
+                .run(saved(), "--use-namespaces", "--replace", "--skip-unfit")
+                .assertEnds(0, "Loaded 9 keys", "Existing values of the skipped keys stay unchanged");
+        assertEquals(Reply.bulk("old"), murmur.ask("GET", "active:unfit"));
+    }
+
+    @Test
     void writesNothingFromABadFile() throws IOException {
         byte[] good = Files.readAllBytes(saved());
         Path file = folder.resolve("bad.rdb");
