@@ -111,8 +111,11 @@ public record Restore(
         } finally {
             progress.clear();
         }
-        boolean hasOnlyFences = keys.selection().kind() == Selection.Kind.NAMESPACE && survey.fences() > 0;
-        if (survey.keys() == 0 && !keys.selection().isFull() && !hasOnlyFences) {
+        boolean matchesNoKey = survey.keys() == 0 && !keys.selection().isFull();
+        if (matchesNoKey && survey.fences() > 0) {
+            out.println("The backup has only fences for this selection, and no values."
+                    + " An older backup may have the values (--backup).");
+        } else if (matchesNoKey) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
                     "the backup has no key that matches. Names and prefixes are literal, without wildcards. An older"

@@ -68,6 +68,23 @@ final class FenceBackupTest {
         }
     }
 
+    @Test
+    void restoresTheFenceOfADeletedKey() throws Exception {
+        try (TargetNode node = new TargetNode(folder.resolve("node"));
+                TargetSession client = node.cluster(node.plainPort()).session()) {
+            client.require(0, "SET", "other", "value");
+            client.require(0, "KV.FENCE", 77, "SET", "deleted", "value");
+            client.require(0, "KV.FENCE", 77, "DEL", "deleted");
+            backUp(node);
+            assertEquals(77, removeFence(client, 0, "deleted"));
+
+            String output = restore(node, "--key", "deleted");
+            assertSays("The backup has only fences for this selection", output);
+            assertSays("Restored 1 fence.", output);
+            assertEquals(77, removeFence(client, 0, "deleted"));
+        }
+    }
+
     private void backUpTwice(TargetNode source, TargetSession client) throws Exception {
         assertSays("format 1", backUp(source));
         for (String prefix : PREFIXES) {
