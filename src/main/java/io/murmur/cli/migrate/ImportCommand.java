@@ -130,12 +130,21 @@ public final class ImportCommand implements Callable<Integer> {
             throw wrong(cutOverFile + " exists already; remove it, or use --cut-over");
         } else if (spool != null && !(Files.isDirectory(spool) && Files.isWritable(spool))) {
             throw wrong(spool + " is not a directory that can be written");
+        } else if (!isServer && isPipe(source)) {
+            throw wrong("it reads the data twice, so it cannot read from standard input or a pipe."
+                    + " Save the data to a file first, and name that file");
         } else if (!isServer && !Files.isRegularFile(Path.of(source))) {
             // Mask the password, in case the argument is a URL without its scheme.
             throw wrong(source.replaceFirst("(?s):.*@", ":...@")
                     + (Files.exists(Path.of(source)) ? " is not a regular file" : " does not exist")
                     + "; name an RDB file or a redis:// URL");
         }
+    }
+
+    /// Returns whether the argument stands for standard input, a pipe or a device.
+    private static boolean isPipe(String argument) {
+        Path path = Path.of(argument);
+        return !Files.isRegularFile(path) && (argument.equals("-") || (Files.exists(path) && !Files.isDirectory(path)));
     }
 
     private static CommandFailed wrong(String reason) {

@@ -246,6 +246,13 @@ final class ImportCommandTest {
     }
 
     @Test
+    void asksForAFileInsteadOfAPipe() {
+        murmurImport().run("-").assertEnds(2, "Save the data to a file first");
+        murmurImport().run("/dev/null").assertEnds(2, "Save the data to a file first");
+        murmurImport().run(folder).assertEnds(2, "is not a regular file");
+    }
+
+    @Test
     void writesNothingFromABadFile() throws IOException {
         byte[] good = Files.readAllBytes(saved());
         Path file = folder.resolve("bad.rdb");
