@@ -75,7 +75,8 @@ public record ArchiveActions(Archive archive, PrintWriter out) {
             out.flush();
         }
         if (damaged > 0) {
-            throw new CommandFailed(ExitCode.REFUSED, damaged + " of " + names.size() + " backups cannot be restored");
+            throw new CommandFailed(ExitCode.REFUSED, 
+                    damaged + " of " + KeyNames.count(names.size(), "backup") + " cannot be restored");
         }
     }
 

@@ -54,7 +54,7 @@ public final class Archive implements AutoCloseable {
                         "is missing. To replace it, make a backup to a new target with the same key, if any,"
                         + " and copy the file of the same name from there");
             } else if (!create) {
-                throw new IOException(store.locate("") + " holds no online backups: it has no file " + Descriptor.NAME);
+                throw new MissingArchive(store.locate(""));
             } else if (!store.isEmpty()) {
                 throw new IOException(
                         store.locate("") + " has other files than online backups; choose an empty target");

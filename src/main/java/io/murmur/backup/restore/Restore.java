@@ -159,18 +159,18 @@ public record Restore(
         if (users != null) {
             users.apply(out);
         }
-        failIfRefused(result, "keys");
-        failIfRefused(fences, "fences");
+        failIfRefused(result, "key");
+        failIfRefused(fences, "fence");
     }
 
-    private void failIfRefused(LoadResult result, String what) throws CommandFailed {
+    private void failIfRefused(LoadResult result, String noun) throws CommandFailed {
         if (result.refused() > 0) {
             result.refusals().stream()
                     .limit(REFUSALS_SHOWN)
                     .forEach(refusal -> out.println("Refused: " + refusal.printable()));
             throw new CommandFailed(
                     ExitCode.FAILURE,
-                    "the restore is incomplete: the cluster has refused " + result.refused() + " " + what);
+                    "the restore is incomplete: the cluster has refused " + KeyNames.count(result.refused(), noun));
         }
     }
 
@@ -185,7 +185,7 @@ public record Restore(
             LoadResult result = loader.finish();
             if (result.keys() > 0) {
                 progress.say("Restored " + KeyNames.count(result.loaded(), "fence")
-                        + (result.existed() == 0 ? "." : "; " + result.existed() + " more are higher in the cluster."));
+                        + (result.existed() == 0 ? "." : "; " + result.existed() + " more " + (result.existed() == 1 ? "is" : "are") + " higher in the cluster."));
             }
             return result;
         } finally {

@@ -5,13 +5,16 @@ import io.murmur.backup.OnlineBackup;
 import io.murmur.backup.archive.Archive;
 import io.murmur.backup.archive.ArchiveOpener;
 import io.murmur.backup.archive.Manifest;
+import io.murmur.backup.archive.MissingArchive;
 import io.murmur.backup.export.ClusterReader;
+import io.murmur.backup.load.KeyNames;
 import io.murmur.backup.load.ProgressLine;
 import io.murmur.storage.Backup;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -62,14 +65,19 @@ record BackupActions(CommandLine command) {
             progress.clear();
             out.printf(
                     Locale.ROOT,
-                    "Backup %s in %s is complete: %d keys, %.1f MiB. Uploaded %.1f MiB.%n",
+                    "Backup %s in %s is complete: %s, %.1f MiB. Uploaded %.1f MiB.%n",
                     backup.name(),
                     archive.location(),
-                    backup.keys(),
+                    KeyNames.count(backup.keys()),
                     backup.bytes() / BYTES_PER_MIB,
                     backup.uploadedBytes() / BYTES_PER_MIB);
             cluster.warnings().forEach(out::println);
             out.flush();
+        } catch (MissingArchive missing) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE,
+                    missing.getMessage() + ". Check the path, and that its volume is mounted."
+                            + " To make the first backup, run the command once without --require-existing");
         } finally {
             progress.clear();
         }
@@ -86,7 +94,12 @@ record BackupActions(CommandLine command) {
     /// @param name the only backup to verify; null for all backups
     void verify(ArchiveOpener opener, String target, @Nullable String name) throws IOException, CommandFailed {
         Path directory = name == null ? ArchiveOpener.directoryOf(target) : null;
-        if (directory != null && !Archive.isIn(directory)) {
+        if (directory != null && Files.notExists(directory)) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    "the directory " + directory.toAbsolutePath().normalize()
+                            + " does not exist. Check the path, and that its volume is mounted");
+        } else if (directory != null && !Archive.isIn(directory)) {
             report(Backup.verify(directory), directory);
             return;
         }

@@ -80,6 +80,13 @@ final class ArchiveCommandsTest {
     }
 
     @Test
+    void verifySaysThatTheDirectoryDoesNotExist() {
+        Path missing = directory.resolve("missing");
+        String output = run(ExitCode.REFUSED, "verify", missing.toString());
+        assertTrue(output.contains("the directory " + missing + " does not exist"), output);
+    }
+
+    @Test
     void rejectsAnOptionBeforeTheSubcommand() {
         String output = run(ExitCode.USAGE, "--key-file", "key", "list", directory.toString());
         assertTrue(output.contains("Options must follow the command list"), output);

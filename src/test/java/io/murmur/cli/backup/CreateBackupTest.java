@@ -47,6 +47,21 @@ final class CreateBackupTest {
         }
     }
 
+    @Test
+    void requireExistingExplainsHowToMakeTheFirstBackup() throws Exception {
+        try (TargetNode node = new TargetNode(directory.resolve("node"));
+                TargetSession client = node.cluster(node.plainPort()).session()) {
+            client.require(0, "SET", "key", "value");
+            String error = backUp(node, ExitCode.FAILURE, "--require-existing");
+            assertTrue(error.contains("that its volume is mounted"), error);
+            assertTrue(error.contains("run the command once without --require-existing"), error);
+
+            backUp(node, ExitCode.OK);
+            String output = backUp(node, ExitCode.OK, "--require-existing");
+            assertTrue(output.contains("is complete: 1 key, "), output);
+        }
+    }
+
     private String backUp(TargetNode node, int exitCode, String... options) {
         Stream<String> arguments =
                 Stream.of("create", directory.resolve("backups").toString(), "--address", node.address());
