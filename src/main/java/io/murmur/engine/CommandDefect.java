@@ -2,22 +2,22 @@ package io.murmur.engine;
 
 import io.murmur.resp.Reply;
 
-/// A command has failed in a way that nobody foresaw. It may have changed a part of what it should; nothing of that
-/// may be kept.
+/// Signals that a command threw an unexpected exception, which indicates a bug or corrupt data. The command may have
+/// made only some of its changes, so the caller must discard all of them.
 public final class CommandDefect extends RuntimeException {
 
     private static final long serialVersionUID = 1;
     private static final String TOLD = "internal error, nothing was done: ";
 
     public CommandDefect(String command, RuntimeException cause) {
-        super("could not carry out a " + command + ": " + cause, cause);
+        super("could not execute " + command + ": " + cause, cause);
     }
 
     public Reply reply() {
         return Reply.error(TOLD + getMessage());
     }
 
-    /// Whether an error is the [#reply] of a defect.
+    /// Returns whether an error reply was created by [#reply].
     public static boolean caused(Reply.Failure failure) {
         return failure.sentence().startsWith(TOLD);
     }

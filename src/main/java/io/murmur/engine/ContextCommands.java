@@ -16,8 +16,10 @@ import io.murmur.resp.Request;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// `KV.GET`, `KV.SET` and `KV.DEL` where a leader decides. There are no concurrent values, so a write whose context is
-/// outdated cannot stand beside the value that it has not seen: it is refused. A context is a hash of key and value.
+/// Implements `KV.GET`, `KV.SET` and `KV.DEL` for `raft` and `paxos` namespaces.
+///
+/// These namespaces order all writes, so a key never has concurrent values (siblings). A write with an outdated
+/// context is therefore rejected. Here, a context is a hash of the key and its value.
 final class ContextCommands {
     private static final TokenFormat FORMAT = new TokenFormat(3, "the context", "KV.GET");
 
@@ -39,7 +41,7 @@ final class ContextCommands {
         return Reply.bulk(FORMAT.finish(FORMAT.begin().i64(hashOf(call))));
     }
 
-    /// Whatever `R` asks for, the newest value is enough.
+    /// Executes `KV.GET`. The option `R` is accepted but ignored, because the read always sees the newest value.
     private static Reply get(Invocation call) {
         Request request = call.request();
         boolean hasLevel = request.size() == 4 || (request.size() == 5 && request.is(4, "WEAK"));
@@ -78,7 +80,7 @@ final class ContextCommands {
             }
         }
         Long seen = contextAt == 0 ? null : FORMAT.read(request.at(contextAt)).i64();
-        // Without its options, since a repetition lacks FIRST.
+        // Strip the options before the command is fingerprinted, because a retry does not include FIRST.
         Request plain = Request.ofBytes(
                 IntStream.range(0, optionsAt).mapToObj(request::at).toArray(byte[][]::new));
         Invocation inner = new Invocation(plain, call.keys(), call.client(), call.valueBytesMax());
@@ -94,7 +96,7 @@ final class ContextCommands {
         if (seen != null && seen != hashOf(call)) {
             throw new CommandError(
                     "CONFLICT",
-                    "the key holds another value than the context says; not executed. Read it again with KV.GET.");
+                    "the value of the key does not match the context; not executed. Read it again with KV.GET.");
         }
         if (call.request().size() > 2) {
             call.set(call.key(1), call.request().at(2), end);

@@ -27,12 +27,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 
-/// Finds and runs commands. Thread-safe if its extension is.
+/// Executes Redis commands on a [Workspace]. This class is the entry point of the package.
+///
+/// A Raft leader, a Paxos proposer or a transaction coordinator calls it, and then replicates the changes that the
+/// workspace has collected. The engine is thread-safe if its [Extension] is.
 public final class Engine {
 
     private static final int COMMANDS = 256;
 
-    /// Commands that need more than the engine may use.
+    /// Registers additional commands, such as scripts and locks, that have dependencies which the engine does not
+    /// have.
     @FunctionalInterface
     public interface Extension {
         void addTo(NameTable<Command> commands, Engine engine);
@@ -43,7 +47,9 @@ public final class Engine {
     private final SequencedReplies sequenced;
     private final Safeguards safeguards;
 
-    /// @param valueBytesMax see [Invocation]
+    /// Creates an engine without an extension.
+    ///
+    /// @param valueBytesMax the maximum length of a value; see [Invocation]
     public Engine(int valueBytesMax) {
         this(valueBytesMax, (_, _) -> {});
     }
@@ -73,17 +79,17 @@ public final class Engine {
         extension.addTo(commands, this);
     }
 
-    /// Whether it carries out the command `name`.
+    /// Returns whether the engine has a command with this name.
     public boolean knows(byte[] name) {
         return commands.get(name) != null;
     }
 
-    /// Runs a command, whose number of arguments has been checked, and returns its answer. The changes are in
-    /// `keys`.
+    /// Executes a command and returns its reply. The changes are collected in `keys`. The caller must have checked
+    /// the number of arguments.
     ///
-    /// @throws Aborted when it passes a limit
-    /// @throws CommandDefect when the command has a defect
-    /// @throws IllegalArgumentException when [#knows] is false for its name
+    /// @throws Aborted if the command exceeds a limit
+    /// @throws CommandDefect if the command throws an unexpected exception
+    /// @throws IllegalArgumentException if [#knows] returns false for the name of the command
     public Reply run(Request request, Workspace keys, Client client) {
         Command command = commands.get(request.at(0));
         if (command == null) {
@@ -103,14 +109,16 @@ public final class Engine {
                 | ArithmeticException
                 | NegativeArraySizeException
                 | IllegalArgumentException defect) {
-            // It must not end the node, or the next leader would end with the same command.
+            // A bug in one command must not crash the node. The next leader would execute the same command and crash
+            // too.
             throw new CommandDefect(request.text(0), defect);
         } finally {
             keys.lookups().end();
         }
     }
 
-    /// Like [#run] for a command of another node, whose version may be later.
+    /// Executes a command like [#run], but throws [Aborted] if the command is unknown. Use this method for commands
+    /// from other nodes, which may run a newer version.
     public Reply runKnown(Request command, Workspace keys, Client client) {
         if (!knows(command.at(0))) {
             throw new Aborted("NOTSUPPORTED", "the leader does not know " + command.text(0) + "; nothing was done");
@@ -123,7 +131,8 @@ public final class Engine {
         return reply;
     }
 
-    /// Runs the commands of a transaction, and lists their replies. A [Sequenced] one may have another reply.
+    /// Executes the commands of a transaction, and returns the list of their replies. A [Sequenced] transaction may
+    /// return a single reply instead, such as an error.
     public Reply runAll(List<Request> commands, Workspace keys, Client first) {
         List<Reply> results = new ArrayList<>(commands.size());
         long bytes = 0;

@@ -18,11 +18,13 @@ import io.murmur.resp.Request;
 import java.util.Arrays;
 import java.util.Locale;
 
-/// `KV.ONCE operation-id command [argument...]`: the first time it runs the command and keeps the answer, later it
-/// gives that answer again. So a client that was told nothing can repeat what must not happen twice.
+/// Implements `KV.ONCE operation-id command [argument...]`. The first call executes the command and stores its reply.
+/// Later calls with the same id return the stored reply. A client that received no reply can therefore safely retry a
+/// command that must not be applied twice.
 ///
-/// The answer is stored as an item beside the keys, in a database that clients cannot select, with a mark of the
-/// command. So an id that is used again for another command is refused, and shows nobody what he may not read.
+/// The reply is stored in a hidden row (see [HiddenKeys]), together with a fingerprint of the command. If the id is
+/// reused for a different command, that command is rejected. This also keeps a user from reading the reply to a
+/// command that the user may not execute.
 record OnceCommand(NameTable<Command> commands) implements Command {
 
     static final String NAME = "KV.ONCE";
@@ -36,13 +38,13 @@ record OnceCommand(NameTable<Command> commands) implements Command {
         Request asked = call.request().from(COMMAND_AT);
         Command command = commands.get(asked.at(0));
         if (command == null || asked.is(0, NAME)) {
-            throw new CommandError(asked.text(0) + " cannot be carried out once");
+            throw new CommandError(asked.text(0) + " cannot be used with KV.ONCE");
         }
         return run(
                 call.request().at(1), command, new Invocation(asked, call.keys(), call.client(), call.valueBytesMax()));
     }
 
-    /// Runs a command unless it has run under this id.
+    /// Executes a command, or returns the stored reply if the command has already been executed with this id.
     static Reply run(byte[] id, Command command, Invocation call) {
         if (id.length == 0 || id.length > Invocation.KEY_BYTES_MAX) {
             throw new CommandError("the operation id is empty, or longer than 64 KiB");
@@ -59,7 +61,8 @@ record OnceCommand(NameTable<Command> commands) implements Command {
         }
         Reply reply = command.run(call);
         if (reply instanceof Reply.Failure && call.keys().changedBytes() == 0) {
-            // A script that was missing may be sent under the same id.
+            // Do not store an error that changed nothing. After NOSCRIPT, for example, the client may send the script
+            // with the same id.
             return reply;
         }
         BytesWriter answer = new BytesWriter(64).bytes(mark);
@@ -68,7 +71,8 @@ record OnceCommand(NameTable<Command> commands) implements Command {
         return reply;
     }
 
-    /// The beginning of the command, where its keys are, and a hash of all.
+    /// Returns the fingerprint of a command. It consists of a hash of the whole command and of its first bytes,
+    /// which contain the keys.
     private static byte[] markOf(Request command, int database) {
         BytesWriter words = new BytesWriter(64).varint(database);
         words.bytes(Value.of(command.text(0).toUpperCase(Locale.ROOT)).bytes());

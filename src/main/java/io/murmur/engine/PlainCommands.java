@@ -11,7 +11,7 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 
-/// Commands without keys, for transactions and scripts.
+/// Implements commands that have no keys, such as `PING` and `TIME`, for use in transactions and scripts.
 final class PlainCommands {
 
     private static final Reply PONG = new Reply.Simple("PONG");
@@ -30,7 +30,7 @@ final class PlainCommands {
         commands.put("SELECT", PlainCommands::select);
     }
 
-    /// Only checks the number, see [io.murmur.engine.keyspace.Client#after].
+    /// Only validates the database number. [io.murmur.engine.keyspace.Client#after] switches the database.
     private static Reply select(Invocation call) {
         long database = call.request().number(1);
         return database < 0 || database >= Key.DATABASES ? Reply.error("DB index is out of range") : Replies.OK;

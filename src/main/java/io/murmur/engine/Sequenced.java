@@ -12,19 +12,19 @@ import io.murmur.resp.Request;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One operation of a client that counts its operations per id, as in `KV.ONCE id SEQ n`. The client's node sends it to
-/// a group in one of three forms, which clients cannot send themselves:
+/// Identifies one operation of a client that numbers its operations, as in `KV.ONCE id SEQ n`. The client's node
+/// sends the operation to a group in one of three internal forms, which clients cannot send themselves:
 ///
 /// | form | meaning |
 /// |---|---|
 /// | `KV.SEQ operation command [argument...]` | executes the command |
 /// | `KV.SEQ operation`, in a transaction | executes the commands after it |
-/// | `KV.SETTLE key operation reply` | ends the operation with this reply. The key selects the Paxos register |
+/// | `KV.SETTLE key operation reply` | completes the operation with this reply. The key selects the Paxos register |
 ///
-/// Each form returns the stored reply instead if the operation has ended, see [SequencedReplies].
+/// If the operation has already completed, each form returns the stored reply instead. See [SequencedReplies].
 ///
-/// @param row holds the last operation of the id
-/// @param mark a hash of the commands, which detects a number that is used for two operations
+/// @param row the hidden row that stores the last operation of the id
+/// @param mark a hash of the commands. It reveals when a client uses one number for two different operations
 public record Sequenced(Key row, long number, long mark) {
 
     public static final String RUN = "KV.SEQ";
@@ -35,7 +35,7 @@ public record Sequenced(Key row, long number, long mark) {
 
     private static final byte[] RUN_NAME = Value.of(RUN).bytes();
 
-    /// The operation that executes these commands in a database.
+    /// Creates the operation that executes these commands in a database.
     public static Sequenced of(byte[] id, long number, int database, List<Request> commands) {
         long mark = database;
         for (Request command : commands) {
@@ -46,17 +46,17 @@ public record Sequenced(Key row, long number, long mark) {
         return new Sequenced(HiddenKeys.lastOperation(id), number, mark);
     }
 
-    /// The operation of a [#RUN] command; null for any other command.
+    /// Returns the operation of a [#RUN] command, or null for any other command.
     public static @Nullable Sequenced in(Request command) {
         return command.is(0, RUN) ? read(command.at(1)) : null;
     }
 
-    /// Whether a command is the [#opening] of a transaction.
+    /// Returns whether a command is the [#opening] of a transaction.
     public static boolean opens(Request command) {
         return command.size() == COMMAND_AT && command.is(0, RUN);
     }
 
-    /// The command that [#RUN] wraps, or else `command` itself.
+    /// Returns the command that [#RUN] wraps. Any other command is returned unchanged.
     public static Request unwrap(Request command) {
         return command.size() > COMMAND_AT && command.is(0, RUN) ? command.from(COMMAND_AT) : command;
     }
@@ -76,7 +76,7 @@ public record Sequenced(Key row, long number, long mark) {
                 .toByteArray();
     }
 
-    /// The form for one command.
+    /// Wraps a single command in [#RUN].
     public Request wrap(Request command) {
         byte[][] words = new byte[COMMAND_AT + command.size()][];
         words[0] = RUN_NAME;
@@ -87,12 +87,12 @@ public record Sequenced(Key row, long number, long mark) {
         return Request.ofBytes(words);
     }
 
-    /// The first command of a transaction.
+    /// Returns the command to put first in a transaction. It makes the remaining commands part of this operation.
     public Request opening() {
         return Request.ofBytes(RUN_NAME, encoded());
     }
 
-    /// The command that ends the operation with `reply`, unless it has ended.
+    /// Returns the command that completes the operation with `reply`, unless the operation has already completed.
     ///
     /// @param key the name of the operation's key. Only `paxos` namespaces need it
     public Request settling(byte[] key, Reply reply) {

@@ -13,13 +13,14 @@ import io.murmur.resp.ReplyFormat;
 import io.murmur.resp.Request;
 import java.util.function.Supplier;
 
-/// Executes each [Sequenced] operation at most once, like the slot table of NFSv4.1 sessions (RFC 8881, 2.10.6). One
-/// hidden row per id holds the number, the mark and the reply of its last operation.
+/// Executes each [Sequenced] operation at most once, like the slot table of NFSv4.1 sessions (RFC 8881, 2.10.6). For
+/// each id, one hidden row stores the number, the command hash and the reply of the last operation.
 record SequencedReplies(Safeguards safeguards) {
 
     private static final long KEPT_MILLIS = 3_600_000;
 
-    /// Expiry times are rounded up to this, so that a busy id adds few entries to the index of expiry times.
+    /// Expiry times are rounded up to a multiple of this value, so that a busy id adds few entries to the expiry
+    /// index.
     private static final long EXPIRY_STEP_MILLIS = 60_000;
 
     private static final Reply OTHER_COMMAND = Reply.error("the operation id belongs to another command; not executed");
@@ -35,7 +36,8 @@ record SequencedReplies(Safeguards safeguards) {
         });
     }
 
-    /// Runs `commands` and stores their reply, unless this or a later operation of the id has ended.
+    /// Executes `commands` and stores their reply, unless this operation or a later one with the same id has
+    /// already completed.
     Reply run(byte[] encoded, Workspace keys, Supplier<Reply> commands) {
         Sequenced operation = Sequenced.read(encoded);
         Item last = keys.find(operation.row());

@@ -1,12 +1,16 @@
-/// The commands of Redis as pure functions: `(keys, command, time, random) -> (changes, answer)`.
+/// Implements the Redis commands as pure functions: `(keys, command, time, random) -> (changes, reply)`.
 ///
-/// They serve namespaces in which somebody decides the order of commands, so that answers may depend on who came first.
-/// [Engine] runs a command on a [io.murmur.engine.keyspace.Workspace], which shows what is stored with the changes made
-/// so far laid over it, and collects them. Nothing here reads a clock or a disk, sends or waits.
+/// The engine serves namespaces whose protocol orders all commands (`raft` and `paxos`), so a reply may depend on
+/// which command came first. [Engine] executes a command on a [io.murmur.engine.keyspace.Workspace], which overlays
+/// the stored keys with the changes made so far. No code in these packages reads a clock, does I/O or waits.
 ///
-/// Invariants: a command that answers with an error has changed nothing; the same workspace and command give the same
-/// changes and answer on every node. There is a folder for each type; `keys` has what concerns keys of any type.
-/// Source: the answers of Redis 7, with which a test compares them.
+/// Two invariants hold:
+///
+/// - A command that replies with an error has changed nothing.
+/// - The same workspace and command produce the same changes and the same reply on every node.
+///
+/// Each data type has a subpackage, and `keys` has the commands that work on keys of any type. The replies follow
+/// Redis 7, and a test compares them with those of a real Redis server.
 @NullMarked
 package io.murmur.engine;
 

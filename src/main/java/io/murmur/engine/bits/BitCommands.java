@@ -14,7 +14,7 @@ import io.murmur.resp.Request;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Bits of strings. Bit 0 is the most significant bit of the first byte.
+/// Implements the commands that treat a string as a bitmap. Bit 0 is the most significant bit of the first byte.
 public final class BitCommands {
 
     static final String BAD_PLACE = "bit offset is not an integer or out of range";
@@ -40,12 +40,13 @@ public final class BitCommands {
         return value == null ? NOTHING : value.bytes();
     }
 
-    /// The place of a bit at argument `index`.
+    /// Parses the bit offset in argument `index`.
     private static long placeAt(Invocation call, int index) {
         return checkedPlace(call.request().number(index, BAD_PLACE));
     }
 
-    /// Any place that Redis takes may be read. A write also needs room for the string that it makes.
+    /// Returns `place` if it is a bit offset that Redis accepts. This check is enough for a read. A write must also
+    /// stay within the length limit of strings.
     static long checkedPlace(long place) {
         if (place < 0 || place > PLACE_MAX) {
             throw new CommandError(BAD_PLACE);
@@ -87,7 +88,8 @@ public final class BitCommands {
                 : Reply.number(StoredBits.count(string, range.from(length), range.to(length)));
     }
 
-    /// Behind the end of a string all bits are 0, unless the client gave an end.
+    /// Executes `BITPOS`. Unless the client gave an end, the search treats the bits after the end of the string as
+    /// 0.
     private static Reply find(Invocation call) {
         long bit = call.request().number(2);
         if (bit != 0 && bit != 1) {
@@ -105,7 +107,7 @@ public final class BitCommands {
         return Reply.number(isBehind ? to : found);
     }
 
-    /// `BITOP operation destination key...`. Shorter strings are filled up with zeros.
+    /// Executes `BITOP operation destination key...`. Shorter strings are padded with zeros.
     private static Reply combine(Invocation call) {
         Request request = call.request();
         boolean isNot = request.is(1, "NOT");
@@ -117,7 +119,7 @@ public final class BitCommands {
             throw new CommandError("BITOP NOT must be called with a single source key.");
         }
         byte[] result = bytesOf(call.text(call.key(3))).clone();
-        // One source at a time, since there may be more than the heap holds.
+        // Load one source at a time, because all sources together may not fit into the heap.
         for (int i = 4; i < request.size(); i++) {
             byte[] source = bytesOf(call.text(call.key(i)));
             result = source.length > result.length ? Arrays.copyOf(result, source.length) : result;

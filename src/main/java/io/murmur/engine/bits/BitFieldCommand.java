@@ -12,10 +12,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// `BITFIELD key [GET type offset | [OVERFLOW WRAP | SAT | FAIL] SET type offset value | INCRBY type offset
-/// amount]...`.
+/// Implements `BITFIELD key [GET type offset | [OVERFLOW WRAP | SAT | FAIL] SET type offset value | INCRBY type
+/// offset amount]...`.
 ///
-/// All operations are parsed before the first one is carried out.
+/// All operations are parsed before the first one is executed, so a syntax error changes nothing.
 final class BitFieldCommand {
 
     private enum Action {
@@ -24,7 +24,7 @@ final class BitFieldCommand {
         INCRBY
     }
 
-    /// What becomes of a number that does not fit.
+    /// The ways to handle a number that does not fit into its field.
     private enum Overflow {
         WRAP,
         SAT,
@@ -36,7 +36,7 @@ final class BitFieldCommand {
             return (int) (place / Byte.SIZE);
         }
 
-        /// The byte behind its field.
+        /// Returns the index of the first byte after the field.
         int endByte() {
             return (int) Math.ceilDiv(place + field.bits(), Byte.SIZE);
         }
@@ -73,7 +73,9 @@ final class BitFieldCommand {
         return new Reply.Listing(replies);
     }
 
-    /// @param bytes those that hold the field
+    /// Applies one operation and returns its reply.
+    ///
+    /// @param bytes the bytes that contain the field. They are modified in place
     private static Reply carryOut(Operation operation, byte[] bytes) {
         BitNumber field = operation.field();
         long place = operation.place() % Byte.SIZE;
@@ -133,7 +135,7 @@ final class BitFieldCommand {
         throw new CommandError("Invalid OVERFLOW type specified");
     }
 
-    /// A place in bits, or behind `#` in numbers of this size.
+    /// Parses a bit offset. With the prefix `#`, the number counts whole fields instead of bits.
     private static long placeAt(Invocation call, int index, BitNumber field) {
         byte[] given = call.request().at(index);
         boolean isCounted = given.length > 0 && given[0] == '#';

@@ -3,17 +3,17 @@ package io.murmur.engine.bits;
 import io.murmur.resp.CommandError;
 import java.math.BigInteger;
 
-/// The type of a number within a string: `i1` to `i64` with a sign, `u1` to `u63` without.
+/// The integer type of a `BITFIELD` field: `i1` to `i64` (signed), or `u1` to `u63` (unsigned).
 ///
-/// @param bits its size
+/// @param bits the width of the field
 record BitNumber(boolean isSigned, int bits) {
 
     private static final int SIGNED_MAX = 64;
     private static final int UNSIGNED_MAX = 63;
 
-    /// Parses a type.
+    /// Parses a type such as `i16`.
     ///
-    /// @throws CommandError when it is none
+    /// @throws CommandError if the text is not a valid type
     static BitNumber parse(String text) {
         boolean isSigned = text.startsWith("i");
         if (text.matches("[iu][1-9][0-9]?")) {
@@ -26,7 +26,7 @@ record BitNumber(boolean isSigned, int bits) {
                 "Invalid bitfield type. Use something like i16 u8. Note that u64 is not supported but i64" + " is.");
     }
 
-    /// The number at a place. Behind the end of the bytes all bits are 0.
+    /// Reads the number at a bit offset. Bits after the end of `bytes` count as 0.
     BigInteger read(byte[] bytes, long place) {
         BigInteger number = BigInteger.ZERO;
         for (int i = 0; i < bits; i++) {
@@ -37,7 +37,7 @@ record BitNumber(boolean isSigned, int bits) {
         return wrapped(number);
     }
 
-    /// Writes a number that fits.
+    /// Writes a number at a bit offset. The number must fit into this type.
     void write(byte[] bytes, long place, BigInteger number) {
         for (int i = 0; i < bits; i++) {
             int at = (int) ((place + i) / Byte.SIZE);
@@ -46,8 +46,8 @@ record BitNumber(boolean isSigned, int bits) {
         }
     }
 
-    /// A number that a client sets. For a type without a sign a negative one counts as the large number with the same
-    /// bits.
+    /// Converts the argument of `SET`. For an unsigned type, a negative argument is read as the unsigned 64-bit
+    /// number with the same bits.
     BigInteger asGiven(long number) {
         return isSigned || number >= 0
                 ? BigInteger.valueOf(number)
@@ -70,7 +70,7 @@ record BitNumber(boolean isSigned, int bits) {
         return number.max(min()).min(max());
     }
 
-    /// The number that the lowest bits of `number` make.
+    /// Truncates `number` to the width of this type, as `OVERFLOW WRAP` does.
     BigInteger wrapped(BigInteger number) {
         BigInteger lowest = number.and(BigInteger.ONE.shiftLeft(bits).subtract(BigInteger.ONE));
         return isSigned && lowest.testBit(bits - 1) ? lowest.subtract(BigInteger.ONE.shiftLeft(bits)) : lowest;

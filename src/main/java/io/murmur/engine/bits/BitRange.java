@@ -10,7 +10,8 @@ public record BitRange(long first, long last, boolean isInBits, boolean hasEnd) 
 
     static final BitRange ALL = new BitRange(0, -1, false, false);
 
-    /// Parses `[start end [BYTE | BIT]]` of `BITCOUNT`. Of several errors it finds the same one first as Redis.
+    /// Parses the arguments `[start end [BYTE | BIT]]` of `BITCOUNT`. If several arguments are invalid, this method
+    /// reports the same error as Redis.
     public static BitRange ofCount(Request request) {
         int given = request.size() - 2;
         if (given == 1 || given > 3) {
@@ -39,17 +40,18 @@ public record BitRange(long first, long last, boolean isInBits, boolean hasEnd) 
         return true;
     }
 
-    /// Whether both ends count from the end of the value, and are in the wrong order.
+    /// Returns whether both ends count from the end of the value and are in the wrong order.
     public boolean isTurned() {
         return first < 0 && last < 0 && first > last;
     }
 
-    /// Index of the first bit in a value of `bytes` bytes.
+    /// Returns the index of the first bit of the range, for a value of `bytes` bytes.
     public long from(int bytes) {
         return Math.max(0, placeOf(first, bytes)) * bitsEach();
     }
 
-    /// Index after the last bit; not greater than [#from] if the range is empty.
+    /// Returns the index after the last bit of the range. If the range is empty, the result is not greater than
+    /// [#from].
     public long to(int bytes) {
         long units = (long) bytes * Byte.SIZE / bitsEach();
         return (Math.min(units - 1, Math.max(0, placeOf(last, bytes))) + 1) * bitsEach();

@@ -9,13 +9,13 @@ public final class Bits {
 
     private Bits() {}
 
-    /// Whether the bit at `place` is set. Behind the end of the bytes none is.
+    /// Returns whether the bit at `place` is set. Bits after the end of `bytes` count as clear.
     public static boolean isSet(byte[] bytes, long place) {
         long at = place / Byte.SIZE;
         return at < bytes.length && (bytes[(int) at] & (0x80 >>> (place % Byte.SIZE))) != 0;
     }
 
-    /// Number of set bits with an index from `from` to `to`, exclusive.
+    /// Counts the set bits from index `from` (inclusive) to `to` (exclusive).
     public static long count(byte[] bytes, long from, long to) {
         if (from >= to) {
             return 0;
@@ -35,7 +35,8 @@ public final class Bits {
                 - Integer.bitCount(bytes[lastByte] & BYTE & ~upTo(to));
     }
 
-    /// Index of the first set (or clear) bit from `from` to `to`, exclusive; -1 if there is none.
+    /// Returns the index of the first set (or clear) bit from `from` (inclusive) to `to` (exclusive), or -1 if
+    /// there is none.
     public static long find(byte[] bytes, boolean isSet, long from, long to) {
         int lastByte = (int) ((to - 1) / Byte.SIZE);
         for (int at = (int) (from / Byte.SIZE); from < to && at <= lastByte; at++) {
@@ -49,12 +50,13 @@ public final class Bits {
         return -1;
     }
 
-    /// Mask of the bits of a byte from the given one on.
+    /// Returns a byte mask that selects the given bit and all later bits of its byte.
     private static int fromOn(long place) {
         return BYTE >>> (place % Byte.SIZE);
     }
 
-    /// Mask of the bits of a byte before the given one.
+    /// Returns a byte mask that selects the bits before the given bit. At a byte boundary, it selects the whole
+    /// byte.
     private static int upTo(long place) {
         int rest = (int) (place % Byte.SIZE);
         return rest == 0 ? BYTE : BYTE & ~(BYTE >>> rest);

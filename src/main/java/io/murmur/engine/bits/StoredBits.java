@@ -7,13 +7,13 @@ final class StoredBits {
 
     private StoredBits() {}
 
-    /// Takes the part of a range that lies in one piece.
+    /// Receives the part of a range that lies in one piece of the string.
     @FunctionalInterface
     private interface Visitor {
-        /// Returns whether to continue.
+        /// Processes one piece, and returns whether the scan should continue.
         ///
-        /// @param start index of the first bit of the piece in the string
-        /// @param from like `to` an index in the piece
+        /// @param start the index in the string of the first bit of the piece
+        /// @param from the start of the range. Like `to`, it is relative to the piece
         boolean take(long start, byte[] piece, long from, long to);
     }
 
@@ -27,7 +27,7 @@ final class StoredBits {
         }
     }
 
-    /// See [Bits#count].
+    /// Counts the set bits in a range, like [Bits#count].
     static long count(StoredString string, long from, long to) {
         long[] count = {0};
         scan(string, from, to, (_, piece, first, end) -> {
@@ -37,7 +37,7 @@ final class StoredBits {
         return count[0];
     }
 
-    /// See [Bits#find].
+    /// Finds the first set or clear bit in a range, like [Bits#find].
     static long find(StoredString string, boolean isSet, long from, long to) {
         return isSet ? findSet(string, from, to) : findClear(string, from, to);
     }
@@ -52,7 +52,7 @@ final class StoredBits {
         return found[0];
     }
 
-    /// A gap between two pieces has only clear bits.
+    /// Finds the first clear bit. Zeros may not be stored, so a gap between two pieces counts as clear bits.
     private static long findClear(StoredString string, long from, long to) {
         long[] setUpTo = {from};
         scan(string, from, to, (start, piece, first, end) -> {

@@ -1,4 +1,4 @@
-/// Commands of single bits and of numbers with any number of bits within a string. Entry: [BitCommands].
+/// Implements the commands that read and write single bits and bit fields in a string. Start at [BitCommands].
 @NullMarked
 package io.murmur.engine.bits;
 

@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Shapes of answers with elements.
+/// Builds the reply formats that the commands of several collection types share.
 public final class Answers {
     private Answers() {}
 
@@ -18,14 +18,15 @@ public final class Answers {
         return bytes == null ? Replies.NULL : Reply.bulk(bytes);
     }
 
-    /// All of them if the client has given a count as argument 2; else the only one, or nil.
+    /// Returns all elements as an array if the client gave a count in argument 2. Otherwise returns the only
+    /// element, or nil.
     public static Reply oneOrAll(Invocation call, List<Reply> found) {
         return call.request().size() > 2 ? new Reply.Listing(found) : found.isEmpty() ? Replies.NULL : found.getFirst();
     }
 
-    /// Members, each followed by its value or score.
+    /// Builds a reply from a list in which each member is followed by its value or score.
     ///
-    /// @param isNested whether each pair is an array, as RESP3 has it
+    /// @param isNested whether each pair becomes an array of its own, as in RESP3
     public static Reply pairs(List<Reply> flat, boolean isNested) {
         if (!isNested) {
             return new Reply.Listing(flat);
@@ -37,7 +38,7 @@ public final class Answers {
         return new Reply.Listing(pairs);
     }
 
-    /// An answer for each argument behind the key.
+    /// Builds an array with one reply for each argument after the key.
     public static Reply forEach(Invocation call, Function<byte[], Reply> answer) {
         List<Reply> answers = new ArrayList<>();
         for (int i = 2; i < call.request().size(); i++) {
@@ -47,7 +48,8 @@ public final class Answers {
         return new Reply.Listing(answers);
     }
 
-    /// Adds or removes each member behind the key, and tells for how many that was a change.
+    /// Applies `change` to each member after the key, saves the collection, and replies with the number of members
+    /// that were added or removed.
     public static Reply changed(Invocation call, Elements elements, Predicate<byte[]> change) {
         int count = 0;
         for (int i = 2; i < call.request().size(); i++) {

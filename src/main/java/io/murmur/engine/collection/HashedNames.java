@@ -18,16 +18,21 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/// Names of elements that stand in the order of a hash: a mark, four bytes of the hash, the member. The hash is the
-/// cursor of `HSCAN` and its like, which so stays valid whatever is added and removed.
+/// Encodes element names so that they sort by the hash of the member. A name consists of a marker byte, four bytes of
+/// the hash, and the member.
+///
+/// `HSCAN`, `SSCAN` and `ZSCAN` use the hash as their cursor. A cursor therefore stays valid when elements are added
+/// or removed.
 public final class HashedNames {
-    /// Elements that begin with a smaller byte stand before all of these.
+    /// The first byte of every hashed name. Other elements of the collection begin with 0, and so sort before these
+    /// names.
     private static final int MARK = 1;
 
     private static final int MEMBER_AT = 1 + Integer.BYTES;
     private static final int COUNT_DEFAULT = 10;
 
-    /// Redis answers with all of a small collection at once, and some programs rely on it.
+    /// A collection of up to this size is returned in a single page. Redis does the same, and some programs rely on
+    /// it.
     private static final int WHOLE_MAX = 128;
 
     private HashedNames() {}
@@ -52,9 +57,9 @@ public final class HashedNames {
         return Integer.toUnsignedLong(new BytesReader(element.name()).skip(1).i32());
     }
 
-    /// `HSCAN key cursor [MATCH pattern] [COUNT count] [NOVALUES]` and its like.
+    /// Executes `HSCAN key cursor [MATCH pattern] [COUNT count] [NOVALUES]`, `SSCAN` or `ZSCAN`.
     ///
-    /// @param shown makes the answer for the elements of a page; for a hash, fields alternate with their values
+    /// @param shown converts the elements of a page to replies. For a hash, fields alternate with their values
     public static Reply scan(Invocation call, CollectionType type, Function<List<Element>, List<Reply>> shown) {
         Request request = call.request();
         long cursor = cursorOf(request.text(2));
@@ -73,7 +78,8 @@ public final class HashedNames {
                 throw Invocation.syntaxError();
             }
         }
-        // Cursors are twice the hash: 1 is the beginning, too, for clients that were told to try again.
+        // A cursor is twice the hash. Cursor 1 therefore also means the beginning, for clients that were told to
+        // retry.
         long from = elements.rankOf(start((int) (cursor >>> 1)).toByteArray());
         long next = 0;
         if (elements.size() - from > Math.max(count, cursor <= 1 ? WHOLE_MAX : 0)) {

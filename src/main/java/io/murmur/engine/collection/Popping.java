@@ -13,20 +13,21 @@ import io.murmur.resp.Request;
 import java.util.List;
 import java.util.function.Function;
 
-/// Takes elements from the first of several keys that has some, or waits for one.
+/// Implements the pop commands that take several keys, for lists and sorted sets. They pop from the first key that is
+/// not empty. The blocking variants wait if all keys are empty.
 ///
-/// @param first what commands call the end with the lowest ranks
-/// @param last what they call the other one
+/// @param first the argument that names the end with the lowest ranks, such as `LEFT` or `MIN`
+/// @param last the argument that names the other end
 public record Popping(CollectionType type, String first, String last) {
     private static final double MILLIS_PER_SECOND = 1_000;
 
-    /// Takes elements from one end, and makes the answer.
+    /// Removes elements from one end of a collection, and builds the reply.
     @FunctionalInterface
     public interface Taker {
         Reply take(Elements elements, boolean isFirst, long count);
     }
 
-    /// Whether argument `index` names the first end.
+    /// Returns whether argument `index` names the end with the lowest ranks.
     public boolean isFirst(Request request, int index) {
         if (!request.is(index, first) && !request.is(index, last)) {
             throw Invocation.syntaxError();
@@ -34,13 +35,13 @@ public record Popping(CollectionType type, String first, String last) {
         return request.is(index, first);
     }
 
-    /// `BLPOP key... timeout` and its like.
+    /// Executes `BLPOP key... timeout`, `BRPOP`, `BZPOPMIN` or `BZPOPMAX`.
     public Reply waitForOne(Invocation call, Function<Elements, Reply> take) {
         int timeoutAt = call.request().size() - 1;
         return fromFirst(call, call.keysAt(1, timeoutAt), timeoutMillis(call, timeoutAt), take);
     }
 
-    /// `[B]LMPOP [timeout] numkeys key... end [COUNT count]` and its like.
+    /// Executes `[B]LMPOP [timeout] numkeys key... end [COUNT count]` or `[B]ZMPOP`.
     public Reply many(Invocation call, boolean waits, Taker taker) {
         Request request = call.request();
         int keysAt = waits ? 3 : 2;
@@ -62,7 +63,9 @@ public record Popping(CollectionType type, String first, String last) {
                 elements -> Reply.listing(Reply.bulk(elements.key().name()), taker.take(elements, isFirst, count)));
     }
 
-    /// @param timeoutMillis negative if the command does not wait
+    /// Pops from the first key that exists.
+    ///
+    /// @param timeoutMillis how long to wait if no key exists; negative if the command does not block
     private Reply fromFirst(Invocation call, List<Key> keys, long timeoutMillis, Function<Elements, Reply> take) {
         for (Key key : keys) {
             Elements elements = Elements.of(call.keys(), key, type);
@@ -76,14 +79,14 @@ public record Popping(CollectionType type, String first, String last) {
         return Replies.NO_LISTING;
     }
 
-    /// The seconds at argument `index`; 0 for ever.
+    /// Parses the timeout in argument `index`, which is given in seconds. A timeout of 0 means no limit.
     public static long timeoutMillis(Invocation call, int index) {
         double millis = Math.ceil(
                 Reals.parse(call.request().at(index), "timeout is not a float or out of range") * MILLIS_PER_SECOND);
         return checkedTimeout(call, (long) millis);
     }
 
-    /// Returns `millis` if a client may wait so long.
+    /// Returns `millis` if it is a valid timeout, and throws [CommandError] otherwise.
     public static long checkedTimeout(Invocation call, long millis) {
         if (millis < 0) {
             throw new CommandError("timeout is negative");

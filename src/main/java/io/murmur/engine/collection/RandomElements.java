@@ -13,11 +13,12 @@ import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// `HRANDFIELD` and its like.
+/// Selects random elements for `HRANDFIELD`, `SRANDMEMBER`, `SPOP` and `ZRANDMEMBER`.
 public final class RandomElements {
     private RandomElements() {}
 
-    /// Draws from the first `size` elements: different ones, or with a negative `count` any.
+    /// Selects random elements from the first `size` elements. They are distinct if `count` is positive, and may
+    /// repeat if it is negative.
     public static List<Element> draw(Elements elements, long size, long count, RandomGenerator random) {
         if (count >= size || size == 0) {
             return elements.slice(0, size);
@@ -25,12 +26,12 @@ public final class RandomElements {
         return pick(size, count, random, elements::at);
     }
 
-    /// The same where `count` is less than `size`, and `size` is not 0.
+    /// Selects random elements like [#draw]. Requires that `count` is less than `size`, and that `size` is not 0.
     ///
-    /// @param at finds the element of a rank
+    /// @param at returns the element with a given rank
     public static <T> List<T> pick(long size, long count, RandomGenerator random, LongFunction<T> at) {
         List<T> drawn = new ArrayList<>();
-        // A shuffle of all ranks that notes only those it has moved.
+        // This is a partial Fisher-Yates shuffle of all ranks. The map stores only the ranks that were swapped.
         Map<Long, Long> moved = new TreeMap<>();
         for (long i = 0; i < Math.abs(count); i++) {
             long rank = random.nextLong(count < 0 ? 0 : i, size);
@@ -42,9 +43,9 @@ public final class RandomElements {
         return drawn;
     }
 
-    /// How many are wanted by `COMMAND key [count [option]]`.
+    /// Parses `COMMAND key [count [option]]`, and returns the number of elements that the client wants.
     ///
-    /// @param option null if the command has none
+    /// @param option the name of the option, or null if the command has none
     public static long countOf(Request request, @Nullable String option) {
         if (option == null && request.size() > 3) {
             throw Invocation.syntaxError();
@@ -61,7 +62,7 @@ public final class RandomElements {
         return count;
     }
 
-    /// A number whose sign can be turned.
+    /// Parses an integer argument, and rejects `Long.MIN_VALUE` because it cannot be negated.
     public static long negatable(Request request, int index) {
         long number = request.number(index);
         if (number == Long.MIN_VALUE) {

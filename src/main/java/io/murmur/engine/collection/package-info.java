@@ -1,4 +1,4 @@
-/// What the commands of several types of collections share: ranges, cursors, random elements, taking and waiting.
+/// Contains the code that several collection types share: ranges, scan cursors, random selection, and blocking pops.
 @NullMarked
 package io.murmur.engine.collection;
 

@@ -8,15 +8,17 @@ import io.murmur.resp.Request;
 import java.util.List;
 import java.util.TreeSet;
 
-/// A circle or box to search in, by how far it reaches from its centre.
+/// The circle or box of a geo search. Its size is given as the distance from the centre to the eastern and northern
+/// edges.
 record Area(boolean isBox, double eastMeters, double northMeters, LengthUnit unit) {
-    /// More cells fit the area better, and each costs two searches in the tree.
+    /// Limits the number of grid cells across the area. More cells match the area more closely, but each cell costs
+    /// two lookups in the tree.
     private static final int CELLS_ACROSS_MAX = 4;
 
-    /// Added against errors of rounding.
+    /// A margin around the area that compensates for rounding errors.
     private static final double MARGIN_DEGREES = 1e-5;
 
-    /// `radius unit` from argument `index` on.
+    /// Parses the arguments `radius unit`, starting at `index`.
     static Area circleAt(Request request, int index) {
         double radius = Reals.parse(request.at(index), "need numeric radius");
         if (radius < 0) {
@@ -26,7 +28,7 @@ record Area(boolean isBox, double eastMeters, double northMeters, LengthUnit uni
         return new Area(false, radius * unit.meters, radius * unit.meters, unit);
     }
 
-    /// `width height unit` from argument `index` on.
+    /// Parses the arguments `width height unit`, starting at `index`.
     static Area boxAt(Request request, int index) {
         double width = Reals.parse(request.at(index), "need numeric width");
         double height = Reals.parse(request.at(index + 1), "need numeric height");
@@ -45,7 +47,7 @@ record Area(boolean isBox, double eastMeters, double northMeters, LengthUnit uni
         return centre.metersTo(corner) <= northMeters && corner.metersTo(point) <= eastMeters;
     }
 
-    /// The ranks of the places in a few cells that cover the area, in order.
+    /// Covers the area with a few grid cells, and returns the ranks of the places in each cell, in ascending order.
     List<Ranks> candidates(Position centre, Ranking places) {
         double up = Math.toDegrees(northMeters / Position.EARTH_METERS) + MARGIN_DEGREES;
         double south = Math.max(centre.latitude() - up, -Position.LATITUDE_MAX);
@@ -62,7 +64,7 @@ record Area(boolean isBox, double eastMeters, double northMeters, LengthUnit uni
             long wrapped = Math.floorMod(column, columns);
             for (long row = bottom & -side; row <= top; row += side) {
                 starts.add(Position.hashOf(wrapped, row));
-                // 180 degrees east has a column of its own, and is the same as 180 degrees west.
+                // Longitude 180 east has a grid column of its own, but is the same meridian as 180 west.
                 starts.add(Position.hashOf(wrapped == 0 ? columns : wrapped, row));
             }
         }

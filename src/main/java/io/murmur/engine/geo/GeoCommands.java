@@ -14,7 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/// Adding places and looking them up.
+/// Registers the geo commands, and implements `GEOADD`, `GEOPOS`, `GEOHASH` and `GEODIST`. [GeoSearch] implements the
+/// searches.
 public final class GeoCommands {
     private GeoCommands() {}
 
@@ -31,7 +32,7 @@ public final class GeoCommands {
         commands.put("GEOSEARCHSTORE", call -> GeoSearch.byOptions(call, true));
     }
 
-    /// `GEOADD key [NX | XX] [CH] longitude latitude member...` is a `ZADD`.
+    /// Executes `GEOADD key [NX | XX] [CH] longitude latitude member...` by translating it to `ZADD`.
     private static Reply add(Invocation call) {
         Request request = call.request();
         List<byte[]> words = new ArrayList<>(List.of(request.at(0), request.at(1)));

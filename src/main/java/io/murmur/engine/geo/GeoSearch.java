@@ -18,7 +18,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// One `GEOSEARCH`, `GEORADIUS` or their like. Without `ASC`, `DESC` or `COUNT` places come by score.
+/// Parses and executes one `GEOSEARCH` or `GEORADIUS` command, or a variant of them. Without `ASC`, `DESC` or
+/// `COUNT`, the results are ordered by score.
 final class GeoSearch {
     private enum Flag {
         WITHDIST,
@@ -45,10 +46,10 @@ final class GeoSearch {
     private Position centre = new Position(0, 0);
     private Area area = new Area(false, 0, 0, LengthUnit.M);
 
-    /// 1 for the nearest first, -1 for the farthest, 0 for no order.
+    /// The sort order: 1 for nearest first, -1 for farthest first, and 0 if the client gave no order.
     private int direction;
 
-    /// 0 for all.
+    /// The maximum number of results, or 0 for no limit.
     private long count;
 
     private @Nullable Key target;
@@ -111,7 +112,7 @@ final class GeoSearch {
         }
     }
 
-    /// Returns how many arguments the option has.
+    /// Parses one option of `GEOSEARCH`, and returns the number of arguments that it consumed.
     private int takeSearchOption(int at) {
         if (target != null && request.is(at, "STOREDIST")) {
             storesDistance = true;
@@ -182,7 +183,8 @@ final class GeoSearch {
                         call.keys(), target, hits.stream().map(this::stored).toList(), event);
     }
 
-    /// Keeps no more than `count` in memory, however many the area has.
+    /// Finds the matching places. With `COUNT`, only that number of places is kept in memory, even if the area
+    /// contains more.
     private List<Hit> find() {
         int sign = direction == 0 && count > 0 && !flags.contains(Flag.ANY) ? 1 : direction;
         TreeSet<Hit> best = new TreeSet<>(
@@ -194,7 +196,7 @@ final class GeoSearch {
         return List.copyOf(best);
     }
 
-    /// Returns whether more places are wanted.
+    /// Adds a place to `best` if it is in the area, and returns whether the search should continue.
     private boolean offer(Scored place, SortedSet<Hit> best) {
         if (flags.contains(Flag.ANY) && best.size() == count) {
             return false;

@@ -4,7 +4,7 @@ import io.murmur.resp.CommandError;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 
-/// The units in which clients give and get distances.
+/// The units of distance in geo commands and their replies.
 enum LengthUnit {
     M(1),
     KM(1_000),

@@ -10,16 +10,18 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import org.jspecify.annotations.Nullable;
 
-/// A point on the earth, in degrees. Its geohash has 26 bits of each coordinate in turns, so that each cell of a
-/// coarser grid is one range of scores.
+/// A point on the earth, in degrees.
+///
+/// A point is stored as its geohash, which interleaves 26 bits of each coordinate. As a result, each cell of a
+/// coarser grid is one contiguous range of scores.
 record Position(double longitude, double latitude) {
     static final int BITS = 26;
     static final double LONGITUDE_MAX = 180;
 
-    /// Where the Web Mercator map ends.
+    /// The latitude at which the Web Mercator projection ends.
     static final double LATITUDE_MAX = 85.05112878;
 
-    /// The radius that Redis assumes.
+    /// The radius of the earth that Redis uses.
     static final double EARTH_METERS = 6_372_797.560856;
 
     private static final double POLE = 90;
@@ -29,7 +31,7 @@ record Position(double longitude, double latitude) {
     private static final int DECIMALS = 17;
     private static final int DECIMALS_IN_ERRORS = 6;
 
-    /// That of argument `index` and the next one.
+    /// Parses the longitude in argument `index` and the latitude in the next argument.
     static Position at(Request request, int index) {
         double longitude = Reals.parse(request.at(index), "value is not a valid float");
         double latitude = Reals.parse(request.at(index + 1), "value is not a valid float");
@@ -49,7 +51,7 @@ record Position(double longitude, double latitude) {
         return new BigDecimal(number).setScale(decimals, RoundingMode.HALF_EVEN);
     }
 
-    /// That of a member; null if it is none.
+    /// Returns the position of a member, or null if the member does not exist.
     static @Nullable Position of(Ranking places, byte[] member) {
         Double score = places.scoreOf(member);
         return score == null ? null : ofScore(score);
@@ -69,7 +71,7 @@ record Position(double longitude, double latitude) {
         return -max + Math.scalb((double) cell, -BITS) * (2 * max);
     }
 
-    /// The column or row of a coordinate in the finest grid.
+    /// Returns the column or row of a coordinate in the finest grid.
     static long cellOf(double degrees, double max) {
         return (long) Math.scalb((degrees + max) / (2 * max), BITS);
     }
@@ -82,7 +84,8 @@ record Position(double longitude, double latitude) {
         return hashOf(cellOf(longitude, LONGITUDE_MAX), cellOf(latitude, LATITUDE_MAX));
     }
 
-    /// The standard geohash, whose grid reaches the poles. The bits are too few for its eleventh digit.
+    /// Returns the standard geohash, whose grid extends to the poles. There are too few bits for the eleventh
+    /// digit, so it is always 0.
     String geohash() {
         long hash = hashOf(cellOf(longitude, LONGITUDE_MAX), cellOf(latitude, POLE));
         StringBuilder text = new StringBuilder();
@@ -92,7 +95,7 @@ record Position(double longitude, double latitude) {
         return text.append('0').toString();
     }
 
-    /// By the haversine formula.
+    /// Computes the distance to another point with the haversine formula.
     double metersTo(Position other) {
         double from = Math.toRadians(latitude);
         double to = Math.toRadians(other.latitude);

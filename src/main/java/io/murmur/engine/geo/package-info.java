@@ -1,4 +1,5 @@
-/// Places on the earth: members of a sorted set whose scores are geohashes. Entry: [GeoCommands].
+/// Implements the geo commands. A place is a member of a sorted set, and its score is its geohash. Start at
+/// [GeoCommands].
 @NullMarked
 package io.murmur.engine.geo;
 

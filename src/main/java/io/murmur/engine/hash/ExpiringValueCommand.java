@@ -8,12 +8,13 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 
-/// One `HGETEX` or `HSETEX`, which read or write values together with their expiry times.
+/// Parses and executes one `HGETEX` or `HSETEX`. These commands read or write hash fields and set their expiry times
+/// in one step.
 final class ExpiringValueCommand {
     private final Invocation call;
     private final Request request;
 
-    /// The option that stands in place of a time: `PERSIST` or `KEEPTTL`.
+    /// The option that the command accepts instead of an expiry time: `PERSIST` or `KEEPTTL`.
     private final String timeless;
 
     private boolean hasExpiryOption;
@@ -27,13 +28,13 @@ final class ExpiringValueCommand {
         this.timeless = timeless;
     }
 
-    /// `HGETEX key [EX seconds | PX millis | EXAT seconds | PXAT millis | PERSIST] FIELDS count field...`.
+    /// Executes `HGETEX key [EX seconds | PX millis | EXAT seconds | PXAT millis | PERSIST] FIELDS count field...`.
     static Reply get(Invocation call) {
         return new ExpiringValueCommand(call, "PERSIST").read();
     }
 
-    /// `HSETEX key [FNX | FXX] [EX seconds | PX millis | EXAT seconds | PXAT millis | KEEPTTL] FIELDS count field
-    /// value...`.
+    /// Executes `HSETEX key [FNX | FXX] [EX seconds | PX millis | EXAT seconds | PXAT millis | KEEPTTL] FIELDS
+    /// count field value...`.
     static Reply set(Invocation call) {
         return new ExpiringValueCommand(call, "KEEPTTL").write();
     }
@@ -71,7 +72,7 @@ final class ExpiringValueCommand {
         }
         hash.save(isPast || end == Item.NEVER ? new String[] {"hset"} : new String[] {"hset", "hexpire"});
         if (isPast) {
-            // Subscribers see the fields come and go, as in Redis.
+            // The fields are written and then deleted, so that subscribers receive both events, as in Redis.
             for (int i = fields.from(); i < fields.to(); i += 2) {
                 hash.remove(request.at(i));
             }
@@ -91,7 +92,8 @@ final class ExpiringValueCommand {
         return 1;
     }
 
-    /// Returns the number of arguments of the option; 0 if it is no such option.
+    /// Parses an expiry option. Returns the number of arguments that it consumed, or 0 if the argument is not an
+    /// expiry option.
     private int parseExpiry(int at) {
         Expiry unit = Expiry.optionAt(request, at);
         if (unit == null && !request.is(at, timeless)) {

@@ -5,13 +5,13 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Value;
 
-/// What a hash stores for a field.
+/// The stored form of one hash field, without its name.
 ///
-/// @param number says when the field was added, from 1
-/// @param expiresAt wall milliseconds, or [Item#NEVER]
+/// @param number the position of the field in insertion order, starting at 1
+/// @param expiresAt the expiry time in wall-clock milliseconds, or [Item#NEVER]
 public record Field(long number, long expiresAt, Value value) {
 
-    /// Comes before an expiry time. No number begins with this byte.
+    /// The marker byte that precedes an expiry time. It is unambiguous, because no encoded `number` begins with 0.
     private static final int EXPIRES = 0;
 
     static Field of(byte[] stored) {

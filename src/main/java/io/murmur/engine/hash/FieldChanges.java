@@ -3,28 +3,29 @@ package io.murmur.engine.hash;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
 
-/// Gives fields one expiry time, and saves the hash with the keyspace event for that. Use one instance per command.
+/// Applies one expiry time to several fields, and saves the hash with the matching keyspace event. Use one instance
+/// per command.
 final class FieldChanges {
     private final Hash hash;
     private final long end;
     private final boolean isPast;
     private boolean hasChanged;
 
-    /// @param end wall milliseconds, or [Item#NEVER] to remove the expiry times
+    /// @param end the expiry time in wall-clock milliseconds, or [Item#NEVER] to remove the expiry times
     FieldChanges(Invocation call, Hash hash, long end) {
         this.hash = hash;
         this.end = end;
         this.isPast = call.keys().hasReached(end);
     }
 
-    /// Whether the time has passed, so that the fields are deleted.
+    /// Returns whether the expiry time has already passed, in which case the fields are deleted.
     boolean isPast() {
         return isPast;
     }
 
-    /// Gives the time to a field that exists.
+    /// Applies the expiry time to an existing field.
     ///
-    /// @return false if there was no expiry time to remove
+    /// @return false if the expiry time should be removed, but the field had none
     boolean apply(byte[] name, Field field) {
         if (isPast) {
             hash.remove(name);

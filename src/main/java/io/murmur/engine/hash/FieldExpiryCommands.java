@@ -11,7 +11,7 @@ import io.murmur.resp.Reply;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// The commands that set and show when the fields of a hash expire.
+/// Implements the commands that set and read the expiry times of hash fields.
 final class FieldExpiryCommands {
 
     private static final Reply ABSENT = Reply.number(-2);
@@ -20,7 +20,8 @@ final class FieldExpiryCommands {
     private static final Reply DELETED = Reply.number(2);
     private static final long MILLIS_PER_SECOND = 1_000;
 
-    /// The conditions of `HEXPIRE`. A field that does not expire has the latest time of all.
+    /// The conditions of `HEXPIRE`. For `GT` and `LT`, a field without an expiry time counts as expiring infinitely
+    /// late.
     private enum Condition {
         NX,
         XX,
@@ -53,7 +54,7 @@ final class FieldExpiryCommands {
         commands.put("HSETEX", ExpiringValueCommand::set);
     }
 
-    /// `HEXPIRE key time [NX | XX | GT | LT] FIELDS count field...`.
+    /// Executes `HEXPIRE key time [NX | XX | GT | LT] FIELDS count field...` or one of its variants.
     private static Reply expire(Invocation call, Expiry unit) {
         Hash hash = Hash.of(call.keys(), call.key(1));
         long end = unit.endOfFieldAt(call, 2);
@@ -96,7 +97,8 @@ final class FieldExpiryCommands {
         return replies;
     }
 
-    /// Unlike `TTL`, this rounds up, as in Redis.
+    /// Executes `HTTL` or one of its variants. As in Redis, these commands round up, whereas `TTL` rounds to the
+    /// nearest second.
     private static Reply show(Invocation call, long fromMillis, long unitMillis) {
         Hash hash = Hash.of(call.keys(), call.key(1));
         return FieldList.only(call).replyToEach(call, name -> {

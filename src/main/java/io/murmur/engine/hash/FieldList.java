@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 
-/// The arguments after `FIELDS count`. The errors are those of Redis 8.8, which differ from command to command.
+/// The range of arguments that follows `FIELDS count`. The error messages match those of Redis 8.8, which differ from
+/// command to command.
 ///
 /// @param from the index of the first field
 /// @param to the index after the last field or value
@@ -18,13 +19,13 @@ record FieldList(int from, int to) {
     private static final int QUOTED_BYTES_MAX = 128;
     private static final int COUNT_MAX = Integer.MAX_VALUE / 4;
 
-    /// The ways to write a list of fields among options.
+    /// The syntax variants of commands that have both options and a list of fields.
     enum Syntax {
-        /// `HEXPIRE` and its like, whose options follow the time.
+        /// The syntax of `HEXPIRE` and its variants, whose options follow the time.
         EXPIRE(3, 1, "Parameter `numFields` should be greater than 0"),
-        /// `HGETEX`.
+        /// The syntax of `HGETEX`.
         GET(2, 1, "invalid number of fields"),
-        /// `HSETEX`, where a value follows each field.
+        /// The syntax of `HSETEX`, in which a value follows each field.
         SET(2, 2, "invalid number of fields");
 
         private final int firstOption;
@@ -51,7 +52,8 @@ record FieldList(int from, int to) {
 
     /// Parses a command that can have options before and after its fields.
     ///
-    /// @param option parses the option at an index, and returns its number of arguments; 0 if it is unknown
+    /// @param option parses the option at an index. It returns the number of arguments that it consumed, or 0 if
+    ///     the option is unknown
     static FieldList amongOptions(Invocation call, Syntax syntax, IntUnaryOperator option) {
         Request request = call.request();
         FieldList fields = null;
@@ -95,7 +97,7 @@ record FieldList(int from, int to) {
         return new FieldList(at + 2, to);
     }
 
-    /// Lists a reply for each field of a list without values.
+    /// Returns an array with one reply for each field. The list must not contain values.
     Reply replyToEach(Invocation call, Function<byte[], Reply> reply) {
         List<Reply> replies = new ArrayList<>();
         for (int i = from; i < to; i++) {

@@ -22,11 +22,13 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The fields of a hash, while a command works on them. Mutable.
+/// A mutable view of one hash, which a command uses to read and change its fields.
 ///
-/// Each [Field] has a number that says when it was added: programs expect the fields of a small hash in that order, as
-/// Redis has them. The attributes hold the last number. Fields that expire also have an entry in the [ExpiryIndex].
-/// After a mass expiry some expired fields are still stored, and this class hides them.
+/// Each [Field] has a number that records the insertion order. Redis returns the fields of a small hash in that
+/// order, and programs rely on it. The last number that was assigned is stored in [Elements#attributes].
+///
+/// A field with an expiry time also has an entry in the [ExpiryIndex]. When many fields expire at once, some of them
+/// remain stored for a while. This class hides those fields.
 public final class Hash {
 
     /// A field with its name.
@@ -43,7 +45,7 @@ public final class Hash {
     private final Elements elements;
     private final ExpiryIndex index;
 
-    /// @param elements of the type [CollectionType#HASH]
+    /// @param elements a collection of the type [CollectionType#HASH]
     public Hash(Workspace keys, Elements elements) {
         this.keys = keys;
         this.elements = elements;
@@ -54,12 +56,12 @@ public final class Hash {
         return new Hash(keys, Elements.of(keys, key, CollectionType.HASH));
     }
 
-    /// The number of fields.
+    /// Returns the number of fields that have not expired.
     public long size() {
         return elements.size() - index.size() - index.countExpired(keys.untrackedMillis());
     }
 
-    /// Null if there is no such field.
+    /// Returns a field, or null if it does not exist or has expired.
     @Nullable
     Field find(byte[] name) {
         Field field = stored(HashedNames.of(name));
@@ -75,7 +77,7 @@ public final class Hash {
         return field.expiresAt() > keys.untrackedMillis();
     }
 
-    /// The value of a field; null if there is none.
+    /// Returns the value of a field, or null if the field does not exist.
     public byte @Nullable [] get(byte[] name) {
         Field field = find(name);
         return field == null ? null : field.value().bytes();
@@ -85,7 +87,7 @@ public final class Hash {
     ///
     /// @param expiresAt a time in the future, or [Item#NEVER]
     /// @return whether the field is new
-    /// @throws CommandError if fields cannot expire yet, during an upgrade
+    /// @throws CommandError if an upgrade is in progress and some nodes do not support field expiry yet
     public boolean put(byte[] name, byte[] value, long expiresAt) {
         byte[] element = HashedNames.of(name);
         Field before = stored(element);
@@ -95,7 +97,7 @@ public final class Hash {
                 && !keys.surroundings().mayExpireFields()) {
             throw new CommandError(
                     "NOTSUPPORTED",
-                    "not all members of the cluster know hash fields that expire; upgrade all of them first");
+                    "not all members of the cluster support hash fields that expire; upgrade all of them first");
         }
         boolean isNew = before == null || !isLive(before);
         long number = before == null || isNew ? takeNumber() : before.number();
@@ -132,7 +134,7 @@ public final class Hash {
 
     /// Stores the changes, and deletes the key if no field is left.
     ///
-    /// @param events keyspace events that say what was done
+    /// @param events the keyspace events to publish
     public void save(String... events) {
         if (index.countExpired(keys.untrackedMillis()) > 0 && size() == 0) {
             elements.remove(0, elements.size());
@@ -140,7 +142,8 @@ public final class Hash {
         index.save(events);
     }
 
-    /// All fields, the oldest first. They count as [gathered][Workspace#gather].
+    /// Returns all fields in insertion order. They count against the memory limit of the command; see
+    /// [Workspace#gather].
     public List<Named> all() {
         List<Named> all = new ArrayList<>();
         allMatch(one -> {
@@ -151,7 +154,7 @@ public final class Hash {
         return all;
     }
 
-    /// Whether all fields pass a test. They are tested in the order in which they are stored.
+    /// Returns whether all fields pass a test. The fields are tested in storage order.
     public boolean allMatch(Predicate<Named> test) {
         return elements.visit(index.size(), elements.size(), false, (_, stored) -> {
             Named one = Named.of(stored);
@@ -159,7 +162,7 @@ public final class Hash {
         });
     }
 
-    /// The fields among some stored elements, the oldest first.
+    /// Decodes stored elements, and returns the fields that have not expired, in insertion order.
     List<Named> among(List<Element> stored) {
         return stored.stream()
                 .map(Named::of)
@@ -168,7 +171,7 @@ public final class Hash {
                 .toList();
     }
 
-    /// Random fields, see [RandomElements#draw].
+    /// Selects random fields, as described at [RandomElements#draw].
     List<Named> draw(long count) {
         long size = size();
         if (count >= size || size == 0) {
@@ -178,7 +181,7 @@ public final class Hash {
         if (first + size == elements.size()) {
             return RandomElements.pick(size, count, keys.random(), rank -> Named.of(elements.at(first + rank)));
         }
-        // Expired fields are among the others, so a field cannot be found by its rank.
+        // Expired fields are mixed with live ones, so a field cannot be looked up by its rank. Scan the hash instead.
         Map<Long, @Nullable Named> drawn = new TreeMap<>();
         List<Long> ranks = RandomElements.pick(size, count, keys.random(), rank -> {
             keys.gather(0);

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The commands of hashes.
+/// Implements the hash commands. [FieldExpiryCommands] adds the commands for field expiry.
 public final class HashCommands {
     private HashCommands() {}
 
@@ -107,7 +107,7 @@ public final class HashCommands {
         return Reply.number(removed);
     }
 
-    /// `HGETDEL key FIELDS count field...`.
+    /// Executes `HGETDEL key FIELDS count field...`.
     private static Reply getAndDelete(Invocation call) {
         Hash hash = hash(call);
         long size = hash.size();

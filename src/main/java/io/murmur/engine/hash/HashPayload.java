@@ -31,14 +31,16 @@ public final class HashPayload {
                 : new Content.ExpiringHash(held, expiresAt);
     }
 
-    /// When the last field expires; [Item#NEVER] unless the content is a hash whose fields all expire.
+    /// Returns the time at which the last field expires. The result is [Item#NEVER] unless the content is a hash in
+    /// which every field has an expiry time.
     public static long lastExpiryOf(Content content) {
         return content instanceof Content.ExpiringHash(var held, var expiresAt) && held.size() == expiresAt.size()
                 ? Collections.max(expiresAt.values())
                 : Item.NEVER;
     }
 
-    /// Builds the hash without the fields that have expired, and returns the step that stores it at argument 1.
+    /// Builds the hash without the fields that have expired. Returns an action that stores the hash under the key
+    /// in argument 1.
     public static Runnable prepare(Invocation call, SequencedMap<Value, Value> held, Map<Value, Long> expiresAt) {
         Hash hash = new Hash(call.keys(), Elements.replacing(call.keys(), call.key(1), CollectionType.HASH));
         held.forEach((name, value) -> {

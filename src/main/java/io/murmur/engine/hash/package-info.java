@@ -1,4 +1,5 @@
-/// Hashes. Entry: [HashCommands]; [Hash] is how they are stored. [FieldExpiryCommands] sets when fields expire.
+/// Implements the hash commands. Start at [HashCommands]. [Hash] defines how a hash is stored, and
+/// [FieldExpiryCommands] implements field expiry.
 @NullMarked
 package io.murmur.engine.hash;
 

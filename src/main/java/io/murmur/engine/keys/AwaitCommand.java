@@ -14,19 +14,20 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// `KV.AWAIT milliseconds key digest [key digest...]` blocks until one of the keys holds something else than its digest
-/// says, and then replies with 1. Nodes send it for a blocking command whose keys are in several groups; clients
-/// cannot.
+/// Implements the internal command `KV.AWAIT milliseconds key digest [key digest...]`. It blocks until the content of
+/// one of the keys no longer matches its digest, and then replies with 1.
+///
+/// Nodes send it for a blocking command whose keys are in several groups. Clients cannot send it.
 public final class AwaitCommand {
 
     public static final String NAME = "KV.AWAIT";
 
     private AwaitCommand() {}
 
-    /// The command that waits for keys of one database.
+    /// Builds the command that waits for a change of any of these keys. All keys must be in the same database.
     ///
-    /// @param seen what each key has held; null if it did not exist
-    /// @param timeoutMillis 0 for no limit
+    /// @param seen the item that each key had when it was read, or null if the key did not exist
+    /// @param timeoutMillis how long to wait, or 0 for no limit
     public static Request of(Map<Key, @Nullable Item> seen, long timeoutMillis) {
         List<byte[]> words = new ArrayList<>();
         words.add(Value.of(NAME).bytes());

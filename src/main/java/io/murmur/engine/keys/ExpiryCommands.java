@@ -11,7 +11,7 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 
-/// When keys expire.
+/// Implements the commands that set and read the expiry time of a key, such as `EXPIRE`, `PERSIST` and `TTL`.
 final class ExpiryCommands {
 
     private static final Reply ONE = Reply.number(1);
@@ -33,7 +33,7 @@ final class ExpiryCommands {
         commands.put("PEXPIRETIME", call -> end(call, false, 1));
     }
 
-    /// The conditions under which `EXPIRE` changes anything.
+    /// The options `NX`, `XX`, `GT` and `LT`, which make `EXPIRE` conditional.
     private record Conditions(boolean ifNone, boolean ifAny, boolean ifLater, boolean ifEarlier) {
 
         static Conditions parse(Request request) {
@@ -62,7 +62,8 @@ final class ExpiryCommands {
             return new Conditions(ifNone, ifAny, ifLater, ifEarlier);
         }
 
-        /// A key that does not expire has the latest end of all.
+        /// Returns whether the new expiry time may be set. A key without an expiry time counts as expiring
+        /// infinitely late.
         boolean allow(Item item, long end) {
             return !(ifNone && item.expires())
                     && !(ifAny && !item.expires())

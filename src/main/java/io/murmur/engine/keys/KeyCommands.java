@@ -13,13 +13,15 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 
-/// Deleting, counting, copying and moving keys.
+/// Registers the commands that work on keys of any type, and implements those that delete, count, copy and move keys.
 public final class KeyCommands {
 
-    /// `KV.FLUSH key` deletes a key without a keyspace event. Nodes send it for `FLUSHDB`; clients cannot.
+    /// The internal command `KV.FLUSH key`, which deletes a key without a keyspace event. Nodes send it for
+    /// `FLUSHDB`. Clients cannot send it.
     public static final String FLUSH_KEY = "KV.FLUSH";
 
-    /// Like `DUMP`, but it loses nothing for the sake of an older Redis. Only backups and exports run it.
+    /// A variant of `DUMP` that keeps all details, including those that `DUMP` omits to stay compatible with older
+    /// Redis versions. Only backups and exports use it.
     public static final String EXACT_DUMP = "KV.DUMP";
 
     private static final Reply ONE = Reply.number(1);
@@ -86,7 +88,7 @@ public final class KeyCommands {
         return replaces ? Replies.OK : ONE;
     }
 
-    /// `COPY source destination [DB number] [REPLACE]`.
+    /// Executes `COPY source destination [DB number] [REPLACE]`.
     private static Reply copy(Invocation call) {
         Request request = call.request();
         int database = call.database();

@@ -19,23 +19,26 @@ import java.util.Locale;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// Commands that go through all keys, within scripts and transactions. There they see the keys of one partition at one
-/// moment. Sent by themselves they ask all partitions page by page, and only [#FLUSH_PAGE] comes here.
+/// Implements the commands that iterate over all keys, such as `KEYS`, `SCAN` and `FLUSHDB`, for use in scripts and
+/// transactions. There, a command sees the keys of one partition at one point in time.
+///
+/// When a client sends such a command on its own, the server queries all partitions page by page instead. Of those
+/// requests, only [#FLUSH_PAGE] reaches this class.
 public final class ListingCommands {
 
-    /// `KV.FLUSHPAGE hash` deletes a page of the keys of a database from a hash on, without keyspace events. It
-    /// replies with the number of deleted keys and, unless it has reached the end, the hash at which to continue.
-    /// Nodes send it for `FLUSHDB`; clients cannot.
+    /// The internal command `KV.FLUSHPAGE hash`. It deletes one page of the keys of a database, starting at a hash,
+    /// without keyspace events. The reply contains the number of deleted keys and, unless the end was reached, the
+    /// hash at which to continue. Nodes send it for `FLUSHDB`. Clients cannot send it.
     public static final String FLUSH_PAGE = "KV.FLUSHPAGE";
 
-    /// Replies with the sources of `SCRIPT LOAD`, if the engine runs scripts. Nodes send it for backups; clients
-    /// cannot.
+    /// The internal command that returns the source code of the scripts loaded with `SCRIPT LOAD`. It exists only
+    /// if the engine runs scripts. Nodes send it for backups. Clients cannot send it.
     public static final String LOADED_SCRIPTS = "KV.SCRIPTS";
 
     private static final GlobPattern ANY = new GlobPattern(new byte[] {'*'});
     private static final int PAGE_ROWS = 1_000;
     private static final int COUNT_DEFAULT = 10;
-    /// A cursor is a hash without its last bits, so that a number of Lua holds it exactly.
+    /// A cursor is a key hash without this number of low bits, so that a Lua number can represent it exactly.
     private static final int CURSOR_SHIFT = 12;
 
     private ListingCommands() {}
@@ -114,7 +117,7 @@ public final class ListingCommands {
                 deleted++;
             }
             next = row.getKey().hash() + 1;
-            // Each collection that is deleted frees up to a page of children.
+            // Limit the size of the change. Deleting a collection also writes a row for each child of its root page.
             if (keys.changes().size() >= 2 * PAGE_ROWS) {
                 break;
             }
@@ -124,14 +127,16 @@ public final class ListingCommands {
                 : Reply.listing(Reply.number(deleted), Reply.number(next));
     }
 
-    /// A part of the keys would look like all of them.
+    /// Aborts the command unless this partition has all keys that can match the pattern. Otherwise the client would
+    /// mistake a partial result for a complete one.
     private static void requireHere(Invocation call, GlobPattern pattern) {
         if (!call.keys().surroundings().holdsAllWith(Key.in(call.database(), pattern.prefix()))) {
             throw new Aborted(
                     "CROSSSLOT",
                     "in a script or transaction " + call.name().toUpperCase(Locale.ROOT)
-                            + " must be about keys of the namespace that it runs"
-                            + " in, and of one slot if that is spread; nothing was done. Send the command by itself");
+                            + " can only access keys of the namespace that it runs"
+                            + " in, and only one slot if that namespace is spread; nothing was done."
+                            + " Send the command by itself");
         }
     }
 
@@ -143,7 +148,7 @@ public final class ListingCommands {
         walk(call.keys(), 1 << call.database(), fromHash, pageRows, visitor);
     }
 
-    /// Shows the rows of some databases from a hash on to `visitor`, while it returns true.
+    /// Passes the rows of some databases to `visitor`, starting at a hash, until the visitor returns false.
     private static void walk(
             Workspace keys, int databases, long fromHash, int pageRows, BiPredicate<Key, Item> visitor) {
         var page = keys.pageAfter(databases, Key.beforeHash(fromHash), pageRows);
@@ -158,7 +163,7 @@ public final class ListingCommands {
         }
     }
 
-    /// `SCAN cursor [MATCH pattern] [COUNT count] [TYPE type]`.
+    /// Parses and executes one `SCAN cursor [MATCH pattern] [COUNT count] [TYPE type]`.
     private static final class Scan {
         private final Invocation call;
         private final List<Key> found = new ArrayList<>();
@@ -193,7 +198,7 @@ public final class ListingCommands {
 
         private boolean take(Key key, Item item) {
             long place = key.hash() >>> CURSOR_SHIFT;
-            // Keys with the same cursor have to be in one page.
+            // Keys with the same cursor value must be returned in the same page.
             if (rowsLeft-- <= 0 && place != cursor) {
                 next = place;
                 return false;

@@ -14,8 +14,10 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import java.util.function.Predicate;
 
-/// `OBJECT` and `MEMORY USAGE`. The encoding is the one that Redis 7.2 would choose on loading the key; here all
-/// collections are stored alike.
+/// Implements `OBJECT` and `MEMORY USAGE`.
+///
+/// Murmur stores all collections in the same format. `OBJECT ENCODING` therefore reports the encoding that Redis 7.2
+/// would choose if it loaded the key.
 final class ObjectCommands {
     private static final int EMBEDDED_BYTES_MAX = 44;
     private static final int PACKED_BYTES_MAX = 64;
@@ -70,12 +72,13 @@ final class ObjectCommands {
         };
     }
 
-    /// Whether there are at most so many, and all of them fit.
+    /// Returns whether the collection has at most `max` elements, and all of them satisfy `fits`.
     private static boolean areFew(Elements elements, int max, Predicate<Element> fits) {
         return elements.size() <= max && elements.visit(0, elements.size(), false, (_, one) -> fits.test(one));
     }
 
-    /// The size of the listpack is estimated, so a list near the limit may get the other name than in Redis.
+    /// Returns whether Redis would store the list as a listpack. The size is an estimate, so the result may differ
+    /// from Redis for a list near the limit.
     private static boolean isPackedList(Elements list) {
         long[] bytes = {0};
         return areFew(list, PACKED_LIST_BYTES_MAX / PACKED_ELEMENT_BYTES, one -> {
@@ -88,7 +91,7 @@ final class ObjectCommands {
         return Math.max(one.name().length(), one.field().value().length()) <= PACKED_BYTES_MAX;
     }
 
-    /// `MEMORY USAGE key [SAMPLES count]`: about how many bytes its rows have.
+    /// Executes `MEMORY USAGE key [SAMPLES count]`, which estimates the size of the key's rows in bytes.
     static Reply memory(Invocation call) {
         if (!call.hasOption(1, "USAGE", 1)) {
             throw call.subcommandError();

@@ -31,7 +31,7 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.function.Function;
 
-/// `DUMP` and `RESTORE`, in the format of Redis.
+/// Implements `DUMP` and `RESTORE`, with the payload format of Redis.
 final class PayloadCommands {
     private PayloadCommands() {}
 
@@ -95,7 +95,8 @@ final class PayloadCommands {
         return Replies.OK;
     }
 
-    /// Does all that may end in an error, and returns the step that stores the content.
+    /// Builds the value, and returns an action that stores it. All steps that can fail happen here, before anything
+    /// is changed.
     private static Runnable prepare(Invocation call, Content content) {
         return switch (content) {
             case Content.Text(var value) -> {

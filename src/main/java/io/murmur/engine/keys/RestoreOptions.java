@@ -7,7 +7,7 @@ import io.murmur.resp.Request;
 /// The options of `RESTORE`: `[REPLACE] [ABSTTL] [IDLETIME seconds] [FREQ frequency]`. The last two concern eviction,
 /// and have no effect.
 ///
-/// @param hasBothOfEviction which Redis refuses
+/// @param hasBothOfEviction whether both `IDLETIME` and `FREQ` were given, which Redis rejects
 public record RestoreOptions(boolean replaces, boolean isAbsolute, boolean hasBothOfEviction) {
     private static final int FREQUENCY_MAX = 255;
 
@@ -35,7 +35,7 @@ public record RestoreOptions(boolean replaces, boolean isAbsolute, boolean hasBo
         return new RestoreOptions(replaces, isAbsolute, hasIdleTime && hasFrequency);
     }
 
-    /// When the key expires, in wall milliseconds; `never` if it does not.
+    /// Returns the expiry time of the key in wall-clock milliseconds, or `never` if the key does not expire.
     public long endOf(Request request, long nowMillis, long never) {
         long ttl = upTo(Long.MAX_VALUE / 2 - 1, request.number(2), "Invalid TTL value, must be >= 0");
         return ttl == 0 ? never : isAbsolute ? ttl : nowMillis + ttl;

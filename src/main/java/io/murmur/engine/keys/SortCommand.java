@@ -23,10 +23,10 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// One `SORT key [BY pattern] [LIMIT offset count] [GET pattern]... [ASC | DESC] [ALPHA] [STORE key]`. `ALPHA` compares
-/// bytes, whatever the locale is.
+/// Parses and executes one `SORT key [BY pattern] [LIMIT offset count] [GET pattern]... [ASC | DESC] [ALPHA] [STORE
+/// key]`. `ALPHA` compares bytes and ignores the locale.
 final class SortCommand {
-    /// An element with what it is sorted by: a number, or with `ALPHA` a text.
+    /// An element with its sort key, which is a number or, with `ALPHA`, a text.
     private record Weighted(
             Value element, double number, @Nullable Value text) {}
 
@@ -78,7 +78,7 @@ final class SortCommand {
         }
     }
 
-    /// A pattern can name any key, so the user needs the right to read all keys.
+    /// Checks that the user may read all keys. This is required because a pattern can name any key.
     private void requireAllKeys(String option) {
         String rules = " " + call.client().userRules() + " ";
         if (!rules.isBlank() && !rules.contains(" ~* ") && !rules.contains(" %R~* ")) {
@@ -104,7 +104,7 @@ final class SortCommand {
         return Reply.number(list.size());
     }
 
-    /// The elements within the limit, in their order.
+    /// Returns the elements that `LIMIT` selects, in sorted order.
     private List<byte[]> chosen() {
         Item item = call.keys().find(call.key(1));
         CollectionType type =
@@ -114,7 +114,7 @@ final class SortCommand {
         long from = Math.clamp(offset, 0, size);
         long to = count < 0 ? size : from + Math.min(count, size - from);
         if (!sorts && type == CollectionType.SET) {
-            // A set has no order. This is the one that Redis takes for scripts and for STORE.
+            // A set has no order. Sort it alphabetically, as Redis does in scripts and for STORE.
             by = SortPattern.ELEMENT;
             isAlphabetic = true;
         } else if (!sorts) {
@@ -151,7 +151,8 @@ final class SortCommand {
                 weight != null && isAlphabetic ? Value.ofOwned(weight) : null);
     }
 
-    /// As in C, spaces may come before the number, a zero byte ends it, and an empty text is 0.
+    /// Parses a weight as Redis does in C: leading spaces are allowed, a zero byte ends the text, and an empty text
+    /// is 0.
     private static double numberIn(byte[] weight) {
         String text = new String(weight, StandardCharsets.US_ASCII).split("\0", 2)[0];
         return text.isEmpty()

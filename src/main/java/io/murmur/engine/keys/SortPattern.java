@@ -10,11 +10,12 @@ import io.murmur.machine.Key;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/// What `SORT` looks up for an element: `#` is the element, `name:*` a string, `name:*->field` a field of a hash.
+/// A `BY` or `GET` pattern of `SORT`, which says what to look up for each element. `#` means the element itself,
+/// `name:*` means a string key, and `name:*->field` means a hash field.
 ///
-/// @param text one character for each byte
-/// @param starAt where the element goes; negative if nowhere
-/// @param keyEnd where the name of the key ends
+/// @param text the pattern, with one character for each byte
+/// @param starAt the index of the `*` that the element replaces; negative if there is none
+/// @param keyEnd the index at which the key name ends
 record SortPattern(String text, int starAt, int keyEnd) {
     static final SortPattern ELEMENT = of(new byte[] {'#'});
 
@@ -32,7 +33,8 @@ record SortPattern(String text, int starAt, int keyEnd) {
         return starAt >= 0;
     }
 
-    /// Null if there is nothing, or a key of another type. The result counts as gathered.
+    /// Returns the value that the pattern selects for an element, or null if the key is missing or has another
+    /// type. The value counts against the memory limit of the command.
     byte @Nullable [] lookUp(Invocation call, byte[] element) {
         byte[] found = namesKeys() ? read(call, element) : equals(ELEMENT) ? element : null;
         call.keys().gather(found == null ? 0 : found.length);

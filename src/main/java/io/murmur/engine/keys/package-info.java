@@ -1,4 +1,4 @@
-/// Commands of keys, whatever they hold. Entry: [KeyCommands].
+/// Implements the commands that work on keys of any type. Start at [KeyCommands].
 @NullMarked
 package io.murmur.engine.keys;
 

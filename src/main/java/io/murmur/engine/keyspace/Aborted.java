@@ -2,7 +2,8 @@ package io.murmur.engine.keyspace;
 
 import io.murmur.resp.Reply;
 
-/// A command has passed a limit. Nothing is kept of what it has changed, nor of its transaction or script.
+/// Aborts a command, usually because it has exceeded a limit. All changes of the command are discarded, and so are
+/// those of the transaction or script that contains it.
 public final class Aborted extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -13,11 +14,11 @@ public final class Aborted extends RuntimeException {
         this.code = code;
     }
 
-    /// The command has run for longer than it may.
+    /// Creates the error for a command that has exceeded its time limit.
     public static Aborted afterMillis(int limit) {
         return new Aborted(
                 "TOOLARGE",
-                "the command has passed its limit of " + limit + " ms (murmur.commands.time-max); nothing was done");
+                "the command has exceeded its limit of " + limit + " ms (murmur.commands.time-max); nothing was done");
     }
 
     public Reply reply() {

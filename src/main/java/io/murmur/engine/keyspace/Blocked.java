@@ -4,11 +4,12 @@ import io.murmur.machine.Key;
 import io.murmur.resp.Request;
 import java.util.List;
 
-/// A blocking command has found nothing.
+/// Describes what a blocking command, such as `BLPOP`, waits for after it has found no data.
 ///
-/// @param keys a change of one of them may serve it
-/// @param timeoutMillis how long its client wants to wait; 0 for ever
-/// @param again what to run then: the same command, in which "from now on" may have got a number
+/// @param keys the keys to watch. A change of any of them may unblock the command
+/// @param timeoutMillis how long the client wants to wait, or 0 for no limit
+/// @param again the command to execute after such a change. It is the original command, except that `$` in `XREAD` is
+///     replaced by a fixed id
 public record Blocked(List<Key> keys, long timeoutMillis, Request again) {
     public Blocked {
         keys = List.copyOf(keys);

@@ -10,31 +10,33 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The children of a page. Mutable.
+/// The mutable list of the children of an inner [Page].
 ///
-/// Most commands pass through a page to one of its children. So a child is decoded only when it is needed, and the
-/// bytes of the others are copied when the page is written.
+/// Most commands only pass through a page to one of its children. A child is therefore decoded only when it is
+/// needed. When the page is written, the bytes of the other children are copied unchanged.
 final class Children {
 
     private static final int[] NO_STARTS = {};
 
-    /// The row that they were read from.
+    /// The stored row from which the children were read.
     private byte[] row = Value.EMPTY.bytes();
-    /// Where each child begins in the row, and where the last one ends. Empty if all are decoded.
+    /// The offset of each child in the row, followed by the end of the last child. Empty after the list has been
+    /// replaced.
     private int[] starts = NO_STARTS;
 
     private int count;
-    /// The counts of the children in the row, with the corrections applied.
+    /// The element count of each child in the row, with the corrections applied.
     private long[] storedCounts = {};
-    /// Null for a child that is not decoded.
+    /// The decoded children. An entry is null until its child is needed.
     private @Nullable Child[] decoded = {};
 
-    /// What the rows of the children lack. A decoded child has its own part of it.
+    /// The corrections that this page stores for the rows of its children. A decoded child keeps its own share of
+    /// them.
     private Corrections pending = Corrections.NONE;
-    /// What the row of this page lacks.
+    /// The corrections that the parent page stores for the row of this page.
     private Corrections received = Corrections.NONE;
 
-    /// Reads them from the position of a reader of `row`.
+    /// Reads the children. `in` must be a reader of `row` that is positioned at the first child.
     void readFrom(BytesReader in, byte[] row, int count) {
         this.row = row;
         this.count = count;
@@ -49,12 +51,12 @@ final class Children {
         starts[count] = in.position();
     }
 
-    /// Takes the corrections that the row holds for the pages below it.
+    /// Sets the corrections that the row stores for the pages below it.
     void setPending(Corrections stored) {
         pending = stored;
     }
 
-    /// Applies the corrections of the parent page. Call it before any child is decoded.
+    /// Applies the corrections from the parent page. Must be called before any child is decoded.
     void correct(Corrections corrections) {
         for (int i = 0; i < corrections.size(); i++) {
             storedCounts[corrections.childAt(i)] += corrections.changeAt(i);
@@ -62,7 +64,7 @@ final class Children {
         received = corrections;
     }
 
-    /// What the rows of the children lack now.
+    /// Returns the corrections that the rows of the children currently need.
     Corrections pending() {
         decodeCorrected();
         Corrections all = pending.towards(at -> decoded[at] == null);
@@ -73,19 +75,21 @@ final class Children {
         return all;
     }
 
-    /// Their bytes in the row are out of date, and must not be copied.
+    /// Decodes the children whose counts were corrected. Their bytes in the row are out of date, and must not be
+    /// copied.
     private void decodeCorrected() {
         for (int i = 0; i < received.size(); i++) {
             get(received.childAt(i));
         }
     }
 
-    /// Whether the positions of the children are still those in the row, to which corrections refer.
+    /// Returns whether the children still have the positions that they have in the row. Corrections refer to those
+    /// positions.
     boolean hasStoredOrder() {
         return starts.length > 0;
     }
 
-    /// How much the count of a child has changed since it was read, or since the last call. Needs
+    /// Returns the change in a child's element count since it was read, or since the last call. Requires
     /// [#hasStoredOrder].
     long takeCountChange(int at) {
         long before = storedCounts[at];
@@ -114,7 +118,7 @@ final class Children {
         return new BytesReader(row, starts[at], starts[at + 1] - starts[at]);
     }
 
-    /// How many elements are below a child.
+    /// Returns the number of elements in the subtree of a child.
     long countAt(int at) {
         Child child = decoded[at];
         return child == null ? storedCounts[at] : child.count;
@@ -125,7 +129,7 @@ final class Children {
         return child != null && child.isChanged;
     }
 
-    /// Whether all names in a child are greater than this one.
+    /// Returns whether all names in the subtree of a child are greater than `name`.
     boolean beginsAfter(int at, byte[] name) {
         Child child = decoded[at];
         if (child != null) {
@@ -136,7 +140,7 @@ final class Children {
         return Arrays.compareUnsigned(row, in.position(), in.position() + length, name, 0, name.length) > 0;
     }
 
-    /// A copy of the list.
+    /// Decodes all children, and returns them in a new list.
     List<Child> all() {
         List<Child> all = new ArrayList<>(count + 1);
         for (int at = 0; at < count; at++) {
@@ -145,7 +149,7 @@ final class Children {
         return all;
     }
 
-    /// Replaces all of them.
+    /// Replaces all children.
     void set(List<Child> children) {
         starts = NO_STARTS;
         pending = Corrections.NONE;

@@ -6,20 +6,21 @@ import io.murmur.machine.Value;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/// A large string as a collection of chunks, while a command works on it. Mutable.
+/// A mutable view of a large string that is stored as a collection of chunks.
 ///
-/// Each chunk is an [Element] whose name is its offset. Zeros at the end of a chunk are not stored, and a chunk of only
-/// zeros has no element, so a sparse bitmap takes little room. The head ends with the length of the string.
+/// Each chunk is an [Element] whose name is its offset. Trailing zeros of a chunk are not stored, and a chunk that
+/// contains only zeros is omitted, so a sparse bitmap takes little space. The head (the row of the key) ends with the
+/// length of the string.
 ///
-/// Chunks have two sizes, and start at a multiple of their size. A string that is written whole gets large chunks,
-/// because reading it costs a lookup for each. A change writes its chunk to the log, so it first splits a large chunk
-/// into small ones.
+/// Chunks have two sizes, and start at a multiple of their size. A string that is written as a whole gets large
+/// chunks, because a read costs one lookup per chunk. A partial update writes its whole chunk to the log, so it first
+/// splits a large chunk into small ones.
 final class Chunks {
     // Both sizes are part of the stored format.
     private static final int SMALL_BYTES = 4 << 10;
     private static final int LARGE_BYTES = 64 << 10;
 
-    /// See [Workspace#spend].
+    /// The number of copied bytes that count as one step of work; see [Workspace#spend].
     private static final int COPIED_BYTES_PER_STEP = 128;
 
     private record Chunk(int offset, Value stored) {}
@@ -34,20 +35,20 @@ final class Chunks {
         this.length = length;
     }
 
-    /// The chunks of a key that has some.
+    /// Opens the chunks of a key. The key must hold a string that is split into chunks.
     static Chunks of(Workspace keys, Key key) {
         Elements elements = Elements.of(keys, key, CollectionType.STRING);
         return new Chunks(keys, elements, decode(elements.attributes()));
     }
 
-    /// Splits a string into chunks, which replace whatever the key holds when they are saved.
+    /// Splits a string into chunks. When they are saved, they replace the current value of the key.
     static Chunks replacing(Workspace keys, Key key, byte[] text) {
         Chunks chunks = new Chunks(keys, Elements.replacing(keys, key, CollectionType.STRING), text.length);
         chunks.putAll(0, text, LARGE_BYTES);
         return chunks;
     }
 
-    /// The length of the string that has this head.
+    /// Reads the length of a string from its head.
     static int lengthIn(Value head) {
         return new BytesReader(head.bytes()).skip(head.length() - Integer.BYTES).i32();
     }
@@ -64,7 +65,8 @@ final class Chunks {
         return new BytesReader(number).i32();
     }
 
-    /// Shows the chunks that hold the bytes from `from` to `to`, exclusive. The range must not be empty.
+    /// Passes to `visitor` the chunks that contain the bytes from `from` (inclusive) to `to` (exclusive). The range
+    /// must not be empty.
     void visit(int from, int to, StoredString.Visitor visitor) {
         if (from / SMALL_BYTES == (to - 1) / SMALL_BYTES) {
             Chunk only = chunkAt(from);
@@ -78,7 +80,7 @@ final class Chunks {
                 (_, chunk) -> visitor.take(decode(chunk.name()), chunk.value()));
     }
 
-    /// The chunk to which a byte belongs; an empty small one if none is stored.
+    /// Returns the chunk that contains a byte, or an empty small chunk if none is stored.
     private Chunk chunkAt(int offset) {
         Chunk small = chunkFrom(offset - offset % SMALL_BYTES);
         if (small.stored().length() > 0) {
@@ -94,7 +96,7 @@ final class Chunks {
         return new Chunk(offset, stored == null ? Value.EMPTY : Value.ofOwned(stored));
     }
 
-    /// Overwrites the bytes from `offset` on. The string grows as far as that needs.
+    /// Overwrites bytes, starting at `offset`. The string grows if necessary.
     void write(int offset, byte[] part) {
         int done = 0;
         while (done < part.length) {
@@ -112,7 +114,7 @@ final class Chunks {
         length = Math.max(length, offset + part.length);
     }
 
-    /// Splits the large chunk that covers this one, if there is one.
+    /// Returns the bytes of the small chunk at `start`. If a large chunk covers that offset, it is split first.
     private byte[] smallChunkFrom(int start) {
         Chunk chunk = chunkAt(start);
         if (chunk.stored().length() > SMALL_BYTES) {
@@ -149,7 +151,7 @@ final class Chunks {
 
     /// Stores the changes.
     ///
-    /// @param expiresAt see [Item]
+    /// @param expiresAt the expiry time of the key, or [Item#NEVER]
     void save(long expiresAt) {
         elements.setAttributes(encode(length));
         elements.save();

@@ -3,25 +3,26 @@ package io.murmur.engine.keyspace;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 
-/// What a command needs to know of the connection that sent it.
+/// The state of the client connection that a command depends on.
 ///
-/// @param database in which its keys are
-/// @param isResp3 some answers have another shape in RESP3
-/// @param userRules what the user may do, as `ACL LIST` shows it, for commands that choose keys by themselves; empty
-///     if there is nothing to check
-/// @param writer identifies a connection that tracks keys with `NOLOOP`; 0 for others
+/// @param database the selected database
+/// @param isResp3 whether the connection uses RESP3, in which some replies have a different format
+/// @param userRules the permissions of the user in the format of `ACL LIST`, or empty if there is nothing to check.
+///     Scripts and `SORT` need them, because they choose keys while they run
+/// @param writer the id of a connection that tracks keys with `NOLOOP`, or 0 for any other connection
 public record Client(int database, boolean isResp3, String userName, String userRules, long writer) {
 
-    /// One that is told of its own writes.
+    /// Creates a client that does not use `NOLOOP`, and is therefore notified of its own writes.
     public Client(int database, boolean isResp3, String userName, String userRules) {
         this(database, isResp3, userName, userRules, 0);
     }
-    /// One that speaks RESP2 and may do everything.
+    /// Creates a client that uses RESP2 and has all permissions.
     public static Client in(int database) {
         return new Client(database, false, "", "");
     }
 
-    /// The client for the next command of a transaction or script: `SELECT` changes it.
+    /// Returns the client state for the next command of a transaction or script. Only a successful `SELECT` changes
+    /// it.
     public Client after(Request command, Reply reply) {
         return command.is(0, "SELECT") && !(reply instanceof Reply.Failure)
                 ? new Client((int) command.number(1), isResp3, userName, userRules, writer)

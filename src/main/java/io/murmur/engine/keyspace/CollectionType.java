@@ -2,7 +2,7 @@ package io.murmur.engine.keyspace;
 
 import io.murmur.bytes.MalformedBytes;
 
-/// The types of keys that have elements.
+/// The data types that are stored as a tree of [Elements].
 public enum CollectionType {
     LIST("list", 'l'),
     HASH("hash", 'h'),
@@ -21,12 +21,12 @@ public enum CollectionType {
         this.letter = letter;
     }
 
-    /// As `TYPE` shows it.
+    /// Returns the name that `TYPE` replies with.
     public String shown() {
         return shown;
     }
 
-    /// The class of its keyspace events. It stands for the type on disk, too.
+    /// Returns the letter of the type's class of keyspace events. The same letter identifies the type on disk.
     public char letter() {
         return letter;
     }

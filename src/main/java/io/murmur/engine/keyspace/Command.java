@@ -2,8 +2,8 @@ package io.murmur.engine.keyspace;
 
 import io.murmur.resp.Reply;
 
-/// Carries out one command. For arguments that are not valid it throws [io.murmur.resp.CommandError] with the text
-/// of the error, before it changes anything.
+/// The implementation of one command. If the arguments are invalid, it throws [io.murmur.resp.CommandError] before it
+/// changes anything.
 @FunctionalInterface
 public interface Command {
 

@@ -2,23 +2,24 @@ package io.murmur.engine.keyspace;
 
 import io.murmur.machine.Value;
 
-/// What a key holds, by its type.
+/// The content of a key's row: either a whole string or the head of a collection.
 public sealed interface Content {
-    /// The string, or the head of the collection.
+    /// Returns the bytes of the string, or the encoded head of the collection.
     Value value();
 
-    /// As `TYPE` shows it.
+    /// Returns the name that `TYPE` replies with.
     String typeName();
 
-    /// Whether its row names pages, which must be freed when the row is replaced.
+    /// Returns whether the row refers to [Pages] in other rows. Those pages must be freed when the row is replaced.
     boolean hasPages();
 
-    /// Whether clients see a string. Read it with [Invocation#text] or [StoredString].
+    /// Returns whether clients see this content as a string. Read a string with [Invocation#text] or
+    /// [StoredString].
     default boolean isString() {
         return !(this instanceof Head head) || head.type() == CollectionType.STRING;
     }
 
-    /// A string in one row.
+    /// A string that is stored in a single row.
     record Text(Value value) implements Content {
         @Override
         public String typeName() {
@@ -31,7 +32,8 @@ public sealed interface Content {
         }
     }
 
-    /// The head of a collection or of a large string, see [Elements]. A small one is in it whole.
+    /// The root page and the attributes of a collection or of a large string; see [Elements]. A small collection
+    /// fits entirely into its head.
     record Head(CollectionType type, Value value) implements Content {
         @Override
         public String typeName() {

@@ -6,18 +6,20 @@ import java.util.Arrays;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// Changes to the element counts in an inner page that its row does not have yet. Immutable.
+/// An immutable list of changes to the element counts of an inner page that have not been written to the page's row
+/// yet.
 ///
 /// Adding an element changes one count on each level of the tree. Instead of writing all those pages, a command
-/// records the path to the leaf in the lowest page that it has to write anyway. Readers apply the corrections on their
-/// way down, so they always see exact counts.
+/// records the path to the leaf in the lowest page that it has to write anyway. Readers apply the corrections on
+/// their way down, so they always see exact counts.
 ///
-/// A correction is the position of a child on each level, from the page down to the leaf, and then the change.
+/// One correction consists of a child position for each level, from the page down to the leaf, followed by the change
+/// of the count. Each of these numbers takes one byte.
 final class Corrections {
 
     static final Corrections NONE = new Corrections(0, new byte[0]);
 
-    /// The bytes of one correction: one more than the height of the page.
+    /// The length of one correction in bytes, which is the height of the page plus one.
     private final int width;
 
     private final byte[] bytes;
@@ -27,7 +29,7 @@ final class Corrections {
         this.bytes = bytes;
     }
 
-    /// The change of the leaf at a position; null if it is too large for a correction.
+    /// Creates the correction for the leaf at position `at`. Returns null if the change does not fit into one byte.
     static @Nullable Corrections ofLeaf(int at, long change) {
         if (change == 0) {
             return NONE;
@@ -51,7 +53,7 @@ final class Corrections {
         return isEmpty() ? 0 : bytes.length / width;
     }
 
-    /// The position of the child that a correction leads to.
+    /// Returns the position of the child to which a correction applies.
     int childAt(int index) {
         return bytes[index * width];
     }
@@ -69,12 +71,12 @@ final class Corrections {
         return new Corrections(width, both);
     }
 
-    /// Those for the page of one child. A leaf needs none.
+    /// Returns the corrections for the page of one child. A leaf needs no corrections.
     Corrections ofChild(int at) {
         return width <= 2 ? NONE : select(child -> child == at, 1);
     }
 
-    /// Those that lead to some of the children.
+    /// Returns the corrections that apply to the selected children.
     Corrections towards(IntPredicate children) {
         return select(children, 0);
     }
@@ -98,7 +100,8 @@ final class Corrections {
         return new Corrections(kept, selected);
     }
 
-    /// The same corrections as the parent page needs them, in which their page has this position.
+    /// Converts these corrections to the form that the parent page stores. `at` is the position of this page in its
+    /// parent.
     Corrections inParent(int at) {
         if (isEmpty()) {
             return NONE;

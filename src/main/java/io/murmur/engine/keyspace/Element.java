@@ -1,6 +1,6 @@
 package io.murmur.engine.keyspace;
 
-/// An element of a collection. Nobody changes its bytes.
+/// An element of a collection. Callers must not modify its byte arrays.
 public final class Element {
 
     private final byte[] name;
@@ -11,7 +11,7 @@ public final class Element {
         this.value = value;
     }
 
-    /// By which elements are sorted and found; empty in lists.
+    /// Returns the name by which the element is sorted and looked up. List elements have an empty name.
     public byte[] name() {
         return name;
     }
@@ -20,7 +20,7 @@ public final class Element {
         return value;
     }
 
-    /// About its length in a page.
+    /// Returns the approximate encoded size of the element in a page.
     int bytes() {
         return bytesOf(name.length, value.length);
     }

@@ -9,18 +9,20 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The elements of one collection of any type, while a command works on them. Mutable.
+/// A mutable view of one collection. Lists, hashes, sets, sorted sets, streams and large strings are all stored with
+/// this class.
 ///
-/// They stand in a B+ tree whose pages count what is below them, so an element is found by its name or by its rank
-/// (from 0) with one page of each level. The root is in the row of the key, each other page has [a row][Pages] of its
-/// own. Elements either all have names, in whose unsigned order they stand, or are placed by rank.
+/// The elements are kept in a B+ tree whose inner pages store the element count of each subtree. A lookup by name or
+/// by rank (the position, starting at 0) therefore reads one page per level. The root is stored in the row of the
+/// key, and every other page has [a row][Pages] of its own. Either all elements have names and are sorted by them as
+/// unsigned bytes, or no element has a name and they are inserted by rank.
 ///
-/// Nothing reaches the workspace before [#save], so a command may fail at any time until then. Only one object may
-/// be changed for a key at a time.
+/// Changes reach the [Workspace] only in [#save], so a command may safely fail at any time before that. Only one
+/// instance per key may be modified at a time.
 public final class Elements {
     private static final byte[] NOTHING = {};
 
-    // What the same work costs Redis, see Workspace#spend.
+    // The cost of each operation in steps, based on what the same work costs in Redis. See Workspace#spend.
     private static final int VISIT_STEPS = 10;
     private static final int VISITED_BYTES_PER_STEP = 128;
     private static final int LOOKUP_STEPS = 20;
@@ -39,10 +41,11 @@ public final class Elements {
     private long expiresAt = Item.NEVER;
     private FieldExpiry fieldExpiry = FieldExpiry.NONE;
     private boolean exists;
-    /// The leaf that was read last. A command often changes the element that it has just looked up.
+    /// The most recently read leaf. It is cached because a command often changes the element that it has just
+    /// looked up.
     private Page.@Nullable Child lastRead;
 
-    /// About the bytes of the changed leaves, which stay in memory until they are saved.
+    /// The approximate size of the changed leaves, which stay in memory until they are saved.
     private long unsavedBytes;
 
     private Elements(Workspace keys, Key key, CollectionType type) {
@@ -52,14 +55,14 @@ public final class Elements {
         this.type = type;
     }
 
-    /// The collection that a key holds; an empty one if it does not exist.
+    /// Opens the collection of a key. The collection is empty if the key does not exist.
     ///
-    /// @throws CommandError when it holds another type
+    /// @throws CommandError if the key holds another type
     public static Elements of(Workspace keys, Key key, CollectionType type) {
         return of(keys, key, type, keys.find(key));
     }
 
-    /// The same for a key whose item was found already.
+    /// Opens the collection of a key whose item has already been looked up.
     static Elements of(Workspace keys, Key key, CollectionType type, @Nullable Item item) {
         Elements elements = new Elements(keys, key, type);
         if (item != null) {
@@ -76,7 +79,7 @@ public final class Elements {
         return elements;
     }
 
-    /// An empty collection that replaces whatever the key holds when it is saved.
+    /// Creates an empty collection. When it is saved, it replaces the current value of the key.
     public static Elements replacing(Workspace keys, Key key, CollectionType type) {
         return new Elements(keys, key, type);
     }
@@ -85,7 +88,7 @@ public final class Elements {
         return key;
     }
 
-    /// Whether the key held this collection when it was read or saved.
+    /// Returns whether the key held this collection when it was last read or saved.
     public boolean exists() {
         return exists;
     }
@@ -94,7 +97,8 @@ public final class Elements {
         return root.count();
     }
 
-    /// What its type keeps beside the elements; empty at first.
+    /// Returns the metadata that the data type stores with its elements, such as the last id of a stream. It is
+    /// initially empty.
     public byte[] attributes() {
         return attributes;
     }
@@ -103,7 +107,7 @@ public final class Elements {
         attributes = bytes;
     }
 
-    /// As of the last save; see [ExpiryIndex].
+    /// Returns the summary of the field expiry times as of the last save; see [ExpiryIndex].
     FieldExpiry fieldExpiry() {
         return fieldExpiry;
     }
@@ -116,7 +120,7 @@ public final class Elements {
         return unsavedBytes;
     }
 
-    /// The value of a name; null if there is none.
+    /// Returns the value of the element with this name, or null if there is none.
     public byte @Nullable [] get(byte[] name) {
         keys.spend(LOOKUP_STEPS);
         Page page = root;
@@ -127,7 +131,7 @@ public final class Elements {
         return at < 0 ? null : page.elements.get(at).value();
     }
 
-    /// How many names are smaller than this one.
+    /// Returns the number of elements whose names are smaller than `name`.
     public long rankOf(byte[] name) {
         long rank = 0;
         Page page = root;
@@ -146,7 +150,8 @@ public final class Elements {
         return slice(rank, rank + 1).getFirst();
     }
 
-    /// The elements from rank `from` on, up to before `to`. They count as [gathered][Workspace#gather].
+    /// Returns the elements from rank `from` (inclusive) to `to` (exclusive). They count against the memory limit
+    /// of the command; see [Workspace#gather].
     public List<Element> slice(long from, long to) {
         List<Element> found = new ArrayList<>();
         visit(from, to, false, (_, element) -> {
@@ -156,16 +161,17 @@ public final class Elements {
         return found;
     }
 
-    /// Takes elements one by one, and changes none.
+    /// Receives elements one at a time. A visitor must not change the collection.
     @FunctionalInterface
     public interface Visitor {
-        /// Returns whether to go on.
+        /// Processes one element, and returns whether the iteration should continue.
         boolean take(long rank, Element element);
     }
 
-    /// Shows the elements from rank `from` on, up to before `to`, without keeping them in memory.
+    /// Passes the elements from rank `from` (inclusive) to `to` (exclusive) to `visitor`, without keeping them in
+    /// memory.
     ///
-    /// @return whether the visitor always wanted to go on
+    /// @return false if the visitor stopped the iteration
     public boolean visit(long from, long to, boolean isBackward, Visitor visitor) {
         return from >= to || visit(root, 0, from, to, isBackward, visitor);
     }
@@ -193,7 +199,8 @@ public final class Elements {
         return visitor.take(rank, element);
     }
 
-    /// About how many bytes the elements outside the row of the key have, judged by about so many leaves.
+    /// Estimates the size of the elements that are stored outside the row of the key, by reading about `samples`
+    /// leaves.
     public long bytesInPages(long samples) {
         return root.isLeaf() ? 0 : (long) bytesBelow(root, samples);
     }
@@ -210,7 +217,8 @@ public final class Elements {
         return bytes * page.count() / count;
     }
 
-    /// Only the last leaf is kept, or a look at all elements would bring them all into memory.
+    /// Loads the page of a child. Of the unchanged leaves, only the last one read stays cached. Otherwise a full
+    /// scan would load the whole collection into memory.
     private Page read(Page.Child child) {
         if (child.page != null) {
             return child.page;
@@ -240,7 +248,7 @@ public final class Elements {
         return page;
     }
 
-    /// Adds a name, or replaces its value.
+    /// Adds an element, or replaces the value of the element with this name.
     public void put(byte[] name, byte[] value) {
         Element element = new Element(name, value);
         unsavedBytes += element.bytes();
@@ -271,7 +279,7 @@ public final class Elements {
         }
     }
 
-    /// Adds an element without a name before the one at `rank`, or at the end.
+    /// Inserts an unnamed element before the element at `rank`. If `rank` equals the size, the element is appended.
     public void insert(long rank, byte[] value) {
         Element element = new Element(NOTHING, value);
         unsavedBytes += element.bytes();
@@ -308,9 +316,9 @@ public final class Elements {
         child.count = page.count();
     }
 
-    /// Removes a name.
+    /// Removes the element with this name.
     ///
-    /// @return whether it was there
+    /// @return whether the element existed
     public boolean remove(byte[] name) {
         if (get(name) == null) {
             return false;
@@ -320,7 +328,8 @@ public final class Elements {
         return true;
     }
 
-    /// Removes the elements from rank `from` on, up to before `to`. Only the pages at both ends are read.
+    /// Removes the elements from rank `from` (inclusive) to `to` (exclusive). Only the pages at the two ends of the
+    /// range are read.
     public void remove(long from, long to) {
         if (from < to) {
             remove(root, from, to);
@@ -352,8 +361,8 @@ public final class Elements {
         }
     }
 
-    /// Removes those elements from rank `from` on that match. It reads all their leaves once, which costs less than
-    /// looking up many names.
+    /// Removes the matching elements whose rank is `from` or higher. This method reads each of their leaves once,
+    /// which is cheaper than looking up many names.
     public void removeMatching(long from, Predicate<Element> matches) {
         removeMatching(root, from, matches);
         finishChange();
@@ -407,7 +416,8 @@ public final class Elements {
         }
     }
 
-    /// The row of a changed page does not name its children of now.
+    /// Frees a page and its subtree. The stored row of a changed page lists outdated children, so its current
+    /// children are freed one by one.
     private void free(Page.Child child, int height) {
         freed.add(new Freed(child.number, height > 0 && !child.isChanged));
         if (child.isChanged) {
@@ -435,9 +445,9 @@ public final class Elements {
         }
     }
 
-    /// Stores the changes. A key without elements is deleted, unless it is a stream or a string.
+    /// Writes the changes to the workspace. An empty collection is deleted, unless it is a stream or a string.
     ///
-    /// @param events keyspace events that say what was done
+    /// @param events the keyspace events to publish
     public void save(String... events) {
         for (Freed page : freed) {
             if (page.number() != 0) {

@@ -5,7 +5,8 @@ import io.murmur.resp.Request;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// The four ways to say when a key expires, as options of `SET` and `GETEX` and as the commands `EXPIRE` and its like.
+/// The four ways to specify an expiry time. They are options of `SET` and `GETEX`, and also correspond to `EXPIRE`
+/// and its three variants.
 public enum Expiry {
     /// Seconds from now.
     EX(1_000, true),
@@ -31,7 +32,7 @@ public enum Expiry {
         return isFromNow;
     }
 
-    /// The option at argument `index`; null if it is none of these.
+    /// Returns the option in argument `index`, or null if the argument is not an expiry option.
     public static @Nullable Expiry optionAt(Request request, int index) {
         for (Expiry option : values()) {
             if (request.is(index, option.name())) {
@@ -41,7 +42,8 @@ public enum Expiry {
         return null;
     }
 
-    /// The end in wall milliseconds, from the number at argument `index`. It may be past.
+    /// Converts the number in argument `index` to an expiry time in wall-clock milliseconds. The result may be in
+    /// the past.
     public long endAt(Invocation call, int index) {
         long number = call.request().number(index);
         long from = isFromNow ? call.keys().wallMillis() : 0;
@@ -50,11 +52,11 @@ public enum Expiry {
                 || number * millis > Long.MAX_VALUE - from) {
             throw invalid(call);
         }
-        // The greatest number means that a key does not expire.
+        // The largest number is reserved for keys that do not expire.
         return Math.min(from + number * millis, Item.NEVER - 1);
     }
 
-    /// The same for a command that writes a value: a number that is not positive is an error.
+    /// Parses an expiry time like [#endAt], for a command that writes a value. The number must be positive.
     public long endOfValueAt(Invocation call, int index) {
         if (call.request().number(index) <= 0) {
             throw invalid(call);
@@ -62,7 +64,7 @@ public enum Expiry {
         return endAt(call, index);
     }
 
-    /// The same for a field of a hash: a negative number is an error.
+    /// Parses an expiry time like [#endAt], for a hash field. The number must not be negative.
     public long endOfFieldAt(Invocation call, int index) {
         if (call.request().number(index) < 0) {
             throw new CommandError("invalid expire time, must be >= 0");

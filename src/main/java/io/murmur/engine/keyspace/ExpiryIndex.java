@@ -7,22 +7,22 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
-/// The expiry times of the fields of a hash, earliest first. Mutable.
+/// A mutable index of the expiry times of a hash's fields, with the earliest time first.
 ///
-/// The entries are in the same tree as the fields, and sort before them. The name of an entry is a byte 0, the time and
-/// the name of the field's element. The tree counts its elements, so expired fields can be counted without reading
-/// them.
+/// The index entries are stored in the same tree as the fields, and sort before them. The name of an entry consists
+/// of a zero byte, the expiry time, and the name of the field's element. The tree counts its elements, so expired
+/// fields can be counted without reading them.
 public final class ExpiryIndex {
     private static final int NAME_AT = 1 + Long.BYTES;
     private static final byte[] AFTER_ALL = {1};
     private static final byte[] NOTHING = {};
 
-    /// The most fields that one call of [#removeExpired] removes.
+    /// The maximum number of fields that one call of [#removeExpired] removes.
     private static final int REMOVED_MAX = 1_000;
 
     private final Elements elements;
 
-    /// Spares the lookups in a hash without expiry times.
+    /// False if the index is known to be empty. This avoids lookups in a hash without expiry times.
     private boolean mayHaveEntries;
 
     public ExpiryIndex(Elements elements) {
@@ -38,7 +38,7 @@ public final class ExpiryIndex {
                 .toByteArray();
     }
 
-    /// Changes the expiry time of an element. [Item#NEVER] stands for no entry.
+    /// Changes the expiry time of an element. [Item#NEVER] means that the element has no entry.
     public void change(byte[] name, long fromMillis, long toMillis) {
         if (fromMillis != toMillis && fromMillis != Item.NEVER) {
             elements.remove(entry(fromMillis, name));
@@ -49,18 +49,18 @@ public final class ExpiryIndex {
         }
     }
 
-    /// The number of entries, which is also the rank of the first field.
+    /// Returns the number of entries, which is also the rank of the first field.
     public long size() {
         return mayHaveEntries ? elements.rankOf(AFTER_ALL) : 0;
     }
 
-    /// How many stored fields have expired.
+    /// Returns the number of stored fields that have expired.
     public long countExpired(long wallMillis) {
-        // New entries are in the future, so only those that were there at the last save can have expired.
+        // New entries always expire in the future, so only entries that existed at the last save can have expired.
         return elements.fieldExpiry().first() > wallMillis ? 0 : elements.rankOf(entry(wallMillis + 1, NOTHING));
     }
 
-    /// Stores the changes of the hash, see [Elements#save].
+    /// Stores the changes of the hash; see [Elements#save].
     public void save(String... events) {
         long size = size();
         elements.setFieldExpiry(
@@ -74,7 +74,8 @@ public final class ExpiryIndex {
         return new BytesReader(namesOf(rank, rank + 1, 0).getFirst()).skip(1).i64();
     }
 
-    /// The names of a range of entries. It ends early, with the name that exceeds `bytesMax`.
+    /// Returns the names of a range of entries. Stops after the entry with which their total size exceeds
+    /// `bytesMax`.
     private List<byte[]> namesOf(long from, long to, long bytesMax) {
         List<byte[]> names = new ArrayList<>();
         long[] bytes = {0};
@@ -86,10 +87,10 @@ public final class ExpiryIndex {
         return names;
     }
 
-    /// Removes the fields that expired first, at least one, and saves the hash.
+    /// Removes the fields that expired first, and saves the hash. At least one field is removed.
     ///
-    /// @param bytesMax about how much it may read and change
-    /// @return about how much it has read and changed
+    /// @param bytesMax the approximate limit on the bytes to read and change
+    /// @return the approximate number of bytes that were read and changed
     long removeExpired(long wallMillis, long bytesMax) {
         List<byte[]> entries = namesOf(0, Math.min(countExpired(wallMillis), REMOVED_MAX), bytesMax);
         int removed = 0;

@@ -1,16 +1,16 @@
 package io.murmur.engine.keyspace;
 
-/// When the fields of a hash expire. The row of the key has this summary of its [ExpiryIndex], so that no page has to
-/// be read to tell whether the key exists or has expired fields.
+/// A summary of the [ExpiryIndex] of a hash, stored in the row of the key. It shows whether the key still exists and
+/// whether it has expired fields, without reading any page.
 ///
-/// @param first the earliest expiry time of a stored field, in wall milliseconds
-/// @param last the latest one; [Item#NEVER] if a field does not expire
+/// @param first the earliest expiry time of a stored field, in wall-clock milliseconds
+/// @param last the latest expiry time, or [Item#NEVER] if some field does not expire
 public record FieldExpiry(long first, long last) {
 
-    /// For all other types, and for a hash in which no field expires.
+    /// The summary for a hash in which no field expires, and for all other types.
     public static final FieldExpiry NONE = new FieldExpiry(Item.NEVER, Item.NEVER);
 
-    /// Whether any field has an expiry time.
+    /// Returns whether any field has an expiry time.
     public boolean hasAny() {
         return first != Item.NEVER;
     }

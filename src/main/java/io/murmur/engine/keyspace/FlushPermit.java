@@ -6,11 +6,13 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.stream.IntStream;
 
-/// Lets `FLUSHDB` and `FLUSHALL` run in a script or transaction, where they reach one namespace only.
+/// Allows `FLUSHDB` and `FLUSHALL` in a script or transaction, where they can delete the keys of only one namespace.
 ///
-/// A leader cannot see other namespaces, so it first refuses such a flush and changes nothing. The client's node
-/// then looks for keys in the other namespaces. If there are none, it sends the commands again behind [#COMMAND].
-/// Clients cannot send that command. Databases are given as a number with one bit for each.
+/// A leader cannot see other namespaces, so it first rejects such a flush and changes nothing. The client's node then
+/// looks for keys in the other namespaces. If there are none, the node resends the commands, preceded by [#COMMAND].
+/// Clients cannot send that command.
+///
+/// A set of databases is represented as a bit mask.
 public final class FlushPermit {
 
     public static final String COMMAND = "KV.FLUSHABLE";
@@ -21,7 +23,7 @@ public final class FlushPermit {
 
     private FlushPermit() {}
 
-    /// The command that permits a flush of these databases for the rest of its transaction.
+    /// Builds the command that permits a flush of these databases for the rest of its transaction.
     public static Request of(int databases) {
         return Request.of(COMMAND, Integer.toString(databases));
     }
@@ -32,9 +34,9 @@ public final class FlushPermit {
         return Replies.OK;
     }
 
-    /// Checks that these databases may be flushed.
+    /// Checks that a flush of these databases is permitted.
     ///
-    /// @throws Aborted when they may not
+    /// @throws Aborted if it is not
     public static void require(Workspace keys, int databases) {
         if (keys.surroundings().hasOtherNamespaces() && !keys.mayFlush(databases)) {
             throw new Aborted(CODE, REFUSED + nameOf(databases));
@@ -45,7 +47,8 @@ public final class FlushPermit {
         return databases == Key.ALL_DATABASES ? "all" : Integer.toString(Integer.numberOfTrailingZeros(databases));
     }
 
-    /// The databases for which a leader has missed a permit; 0 if the reply is about something else.
+    /// Returns the databases for which a leader has rejected a flush because it had no permit. Returns 0 for any
+    /// other reply.
     public static int missedIn(Reply reply) {
         if (!(reply instanceof Reply.Failure(var code, var sentence)) || !code.equals(CODE)) {
             return 0;

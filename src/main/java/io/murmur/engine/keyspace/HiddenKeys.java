@@ -4,8 +4,8 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.Key;
 
-/// Keys of what a partition stores beside the keys of its clients. They are in databases that nobody can select, and
-/// are replicated, compared and expired like all others.
+/// Builds the keys of the internal rows that a partition stores in addition to client keys. These rows are in
+/// databases that clients cannot select. They are replicated, compared and expired like all other rows.
 public final class HiddenKeys {
     private static final int ANSWERS = Key.DATABASES;
     private static final int SCRIPTS = ANSWERS + 1;
@@ -19,20 +19,21 @@ public final class HiddenKeys {
     private static final int LAST_OPERATIONS = ANSWERS + 9;
     private static final int REGISTERS = ANSWERS + 10;
 
-    /// The set of databases with the rows of [#transaction] and [#refusedTransactions].
+    /// The bit mask of the databases that contain the rows of [#transaction] and [#refusedTransactions].
     public static final int OF_TRANSACTIONS = (1 << TRANSACTIONS) | (1 << REFUSED_TRANSACTIONS);
 
-    /// The set of databases with the rows of [#fence].
+    /// The bit mask of the databases that contain the rows of [#fence].
     public static final int OF_FENCES = 1 << FENCES;
 
-    /// Holds the number of the last page that was made. It is not there before the first one.
+    /// The row that stores the last page number that was allocated. It does not exist until the first page is
+    /// created.
     public static final Key LAST_PAGE = page(0);
 
-    /// Holds the last fencing token that was issued, a varint in an [Item#text]. It is not there before the first
-    /// one.
+    /// The row that stores the last fencing token that was issued, as a varint in an [Item#text]. It does not exist
+    /// until the first token is issued.
     public static final Key LAST_TOKEN = numbered(TOKENS, 0);
 
-    /// The Paxos register of commands without a key. It holds the scripts of `SCRIPT LOAD`.
+    /// The Paxos register for commands without a key. It stores the scripts of `SCRIPT LOAD`.
     public static final Key KEYLESS = Key.in(REGISTERS, new byte[0]);
 
     private HiddenKeys() {}
@@ -41,60 +42,63 @@ public final class HiddenKeys {
         return key.database() >= Key.DATABASES;
     }
 
-    /// The answer to a `KV.ONCE`.
+    /// Returns the row that stores the reply to a `KV.ONCE`.
     public static Key answer(byte[] operationId) {
         return Key.in(ANSWERS, operationId);
     }
 
-    /// The number and the reply of the last operation of an id, for `KV.ONCE id SEQ n`.
+    /// Returns the row that stores the number and the reply of the last operation of an id, for `KV.ONCE id SEQ n`.
     public static Key lastOperation(byte[] id) {
         return Key.in(LAST_OPERATIONS, id);
     }
 
-    /// The source of a script.
+    /// Returns the row that stores the source code of a script.
     public static Key script(byte[] name) {
         return Key.in(SCRIPTS, name);
     }
 
-    /// Holds the highest fencing token that a key has seen, in the format of [#LAST_TOKEN]. It outlives the key.
+    /// Returns the row that stores the highest fencing token that a key has seen, in the format of [#LAST_TOKEN].
+    /// The row remains when the key is deleted.
     public static Key fence(Key key) {
         return Key.in(FENCES, key.bytes());
     }
 
-    /// The key that a row of [#fence] protects.
+    /// Returns the key that a row of [#fence] protects.
     public static Key fencedBy(Key fence) {
         return Key.ofOwned(fence.name());
     }
 
-    /// A transaction across groups in which this group takes part. Slots are used again, so that a search for these
-    /// rows does not step over many deleted ones.
+    /// Returns the row of a cross-group transaction in which this group participates. Slots are reused, so that a
+    /// scan of these rows does not have to skip many deleted rows.
     public static Key transaction(int slot) {
         return numbered(TRANSACTIONS, slot);
     }
 
-    /// The slot of a key of [#transaction]; -1 for any other key.
+    /// Returns the slot of a key of [#transaction], or -1 for any other key.
     public static int slotOf(Key key) {
         return key.database() == TRANSACTIONS ? new BytesReader(key.name()).count(Integer.MAX_VALUE) : -1;
     }
 
-    /// Holds the number up to which this group refuses the transactions of a process.
+    /// Returns the row that stores the number up to which this group rejects the transactions of a process.
     public static Key refusedTransactions(byte[] process) {
         return Key.in(REFUSED_TRANSACTIONS, process);
     }
 
-    /// A name for a hidden row of one of several groups. It exists only in the memory of a coordinator.
+    /// Returns a name for a hidden row that includes its group, so that rows of different groups do not collide.
+    /// Such names exist only in the memory of a transaction coordinator.
     public static Key foreign(int group, Key hidden) {
         return Key.in(
                 FOREIGN, new BytesWriter(0).varint(group).raw(hidden.bytes()).toByteArray());
     }
 
-    /// Whether a row belongs to a collection, so that the lock on the key of that collection covers it.
+    /// Returns whether a row belongs to a collection. The lock on the key of that collection also covers such a
+    /// row.
     public static boolean isPage(Key key) {
         return (key.database() == PAGES && !key.equals(LAST_PAGE)) || key.database() == GARBAGE;
     }
 
-    /// Whether all keys of a group share a row. A transaction does not lock it, and its changes stay after an
-    /// abort.
+    /// Returns whether a row is shared by all keys of a group. A transaction does not lock such a row, and changes
+    /// to it are kept after an abort.
     public static boolean isShared(Key key) {
         return isScript(key) || key.equals(LAST_PAGE) || key.equals(LAST_TOKEN);
     }
@@ -111,12 +115,12 @@ public final class HiddenKeys {
         return numbered(PAGES, number);
     }
 
-    /// Says that a page, and all below it, belong to no collection any more.
+    /// Returns the row that marks a page and its subtree as garbage, because they no longer belong to a collection.
     static Key garbage(long page) {
         return numbered(GARBAGE, page);
     }
 
-    /// The page that a key of [#garbage] names; 0 for any other key.
+    /// Returns the page number in a key of [#garbage], or 0 for any other key.
     static long pageOfGarbage(Key key) {
         return key.database() == GARBAGE ? new BytesReader(key.name()).varint() : 0;
     }

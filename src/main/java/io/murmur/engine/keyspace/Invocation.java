@@ -9,28 +9,30 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// One command with its arguments, and the keys it works on.
+/// The context of one command while it executes: its arguments, the workspace and the client. It also has the helper
+/// methods that most commands need.
 ///
-/// @param valueBytesMax maximum length of a value, and of a string that is not split into chunks
+/// @param valueBytesMax the maximum length of a value, and of a string that is not split into chunks
 public record Invocation(Request request, Workspace keys, Client client, int valueBytesMax) {
     private static final int QUOTED_BYTES_MAX = 128;
 
-    /// The most that servers can be set to take. Scripts make keys that no server has seen.
+    /// The highest key length limit that a server can be configured with. The engine checks it too, because scripts
+    /// can build keys that the server has not checked.
     public static final int KEY_BYTES_MAX = 64 << 10;
 
     private static final int SHOWN_BYTES = 64;
 
-    /// In which its keys are.
+    /// Returns the database that the client has selected.
     public int database() {
         return client.database();
     }
 
-    /// The key at argument `index`.
+    /// Returns the key in argument `index`.
     public Key key(int index) {
         return key(database(), request.at(index));
     }
 
-    /// A key by its name, which has to be one of this partition.
+    /// Validates a key name and returns the key. The key must belong to this partition.
     public Key key(int database, byte[] name) {
         if (name.length > KEY_BYTES_MAX) {
             throw new CommandError("a key of " + name.length + " bytes is too large");
@@ -63,30 +65,31 @@ public record Invocation(Request request, Workspace keys, Client client, int val
                 + " a script must get its keys in KEYS, and cannot SELECT another database";
     }
 
-    /// The keys from argument `from` on, up to before `to`.
+    /// Returns the keys in the arguments from `from` (inclusive) to `to` (exclusive).
     public List<Key> keysAt(int from, int to) {
         return IntStream.range(from, to).mapToObj(this::key).toList();
     }
 
-    /// The item of one of many keys that a command keeps in memory together; null if it does not exist.
+    /// Looks up a key, and counts its item against the memory limit. Use this method when a command keeps many
+    /// items in memory at once. Returns null if the key does not exist.
     public @Nullable Item gather(Key key) {
         Item item = keys.find(key);
         keys.gather(item == null ? 0 : item.content().value().length());
         return item;
     }
 
-    /// The string that a key holds, to read or change parts of it.
+    /// Opens the string of a key, to read or change parts of it.
     public StoredString string(Key key) {
         return new StoredString(keys, key, valueBytesMax);
     }
 
-    /// The whole string that a key holds; null if it does not exist.
+    /// Returns the whole string of a key, or null if the key does not exist.
     public @Nullable Value text(Key key) {
         Item item = keys.find(key);
         return item == null ? null : text(key, item);
     }
 
-    /// The same for a key whose item was found already.
+    /// Returns the whole string of a key whose item has already been looked up.
     public Value text(Key key, Item item) {
         if (item.content() instanceof Content.Text(var value)) {
             return value;
@@ -95,14 +98,14 @@ public record Invocation(Request request, Workspace keys, Client client, int val
         return Value.ofOwned(string.read(0, string.length()));
     }
 
-    /// Replaces a string, and keeps when the key expires.
+    /// Replaces a string and publishes `event`. The key keeps its expiry time.
     public void change(Key key, byte[] text, String event) {
         Item before = keys.find(key);
         StoredString.put(keys, key, text, before == null ? Item.NEVER : before.expiresAt());
         keys.tell(Notice.TEXT, event, key);
     }
 
-    /// Replaces whatever a key holds by a string.
+    /// Sets a key to a string with the given expiry time, whatever type the key held before.
     public void set(Key key, byte[] text, long end) {
         StoredString.put(keys, key, text, end);
         keys.tell(Notice.TEXT, "set", key);
@@ -111,9 +114,9 @@ public record Invocation(Request request, Workspace keys, Client client, int val
         }
     }
 
-    /// Deletes a key, with its event.
+    /// Deletes a key, and publishes the keyspace event.
     ///
-    /// @return whether it existed
+    /// @return whether the key existed
     public boolean delete(Key key) {
         boolean existed = keys.delete(key);
         if (existed) {
@@ -122,7 +125,8 @@ public record Invocation(Request request, Workspace keys, Client client, int val
         return existed;
     }
 
-    /// Gives a key that exists another end, with its event. One that is past deletes it.
+    /// Changes the expiry time of an existing key, and publishes the keyspace event. A time in the past deletes the
+    /// key.
     public void setEnd(Key key, long end) {
         if (keys.hasReached(end)) {
             delete(key);
@@ -133,7 +137,7 @@ public record Invocation(Request request, Workspace keys, Client client, int val
         }
     }
 
-    /// Checks the length of a string that is about to be made.
+    /// Checks that a string of this length may be created.
     public void requireRoom(long length) {
         if (length > valueBytesMax) {
             throw tooLongError();
@@ -144,7 +148,8 @@ public record Invocation(Request request, Workspace keys, Client client, int val
         return new CommandError("string exceeds maximum allowed size (proto-max-bulk-len)");
     }
 
-    /// The number at argument `index`, which is `min` or more.
+    /// Parses the integer in argument `index`. Throws an error with the message `otherwise` if it is invalid or
+    /// less than `min`.
     public long atLeast(long min, int index, String otherwise) {
         long number = request.number(index, otherwise);
         if (number < min) {
@@ -153,32 +158,33 @@ public record Invocation(Request request, Workspace keys, Client client, int val
         return number;
     }
 
-    /// How many elements to take, at argument `index`.
+    /// Parses the element count in argument `index`, which must not be negative.
     public long count(int index) {
         return atLeast(0, index, "value is out of range, must be positive");
     }
 
-    /// Whether argument `index` is the word `option`, with at least so many arguments behind it.
+    /// Returns whether argument `index` is the word `option`, and is followed by at least `arguments` more
+    /// arguments.
     public boolean hasOption(int index, String option, int arguments) {
         return index + arguments < request.size() && request.is(index, option);
     }
 
-    /// The name of the command as errors and events have it.
+    /// Returns the name of the command in lower case, as it appears in errors and keyspace events.
     public String name() {
         return request.text(0).toLowerCase(Locale.ROOT);
     }
 
-    /// The error for too many or too few arguments.
+    /// Returns the error for too many or too few arguments.
     public CommandError arityError() {
         return new CommandError("wrong number of arguments for '" + name() + "' command");
     }
 
-    /// The error for arguments in no valid order.
+    /// Returns the error for arguments that do not match the syntax of the command.
     public static CommandError syntaxError() {
         return new CommandError("syntax error");
     }
 
-    /// The error for a subcommand that does not exist, or not with these arguments.
+    /// Returns the error for an unknown subcommand, or for a subcommand with the wrong arguments.
     public CommandError subcommandError() {
         return new CommandError("unknown subcommand or wrong number of arguments for '"
                 + request.text(1, QUOTED_BYTES_MAX) + "'. Try " + name().toUpperCase(Locale.ROOT) + " HELP.");

@@ -5,10 +5,10 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Value;
 
-/// A key's content and its end.
+/// The stored row of a key: its content and its expiry time.
 ///
-/// @param expiresAt wall milliseconds, or [#NEVER]
-/// @param fields when the fields of a hash expire
+/// @param expiresAt the expiry time in wall-clock milliseconds, or [#NEVER]
+/// @param fields a summary of the expiry times of the fields, if the key is a hash
 public record Item(Content content, long expiresAt, FieldExpiry fields) {
 
     public static final long NEVER = Long.MAX_VALUE;
@@ -20,17 +20,17 @@ public record Item(Content content, long expiresAt, FieldExpiry fields) {
     private static final int HEAD = 3;
     private static final int HEAD_WITH_FIELD_EXPIRY = 4;
 
-    /// An item without fields that expire.
+    /// Creates an item that has no expiring fields.
     public Item(Content content, long expiresAt) {
         this(content, expiresAt, FieldExpiry.NONE);
     }
 
-    /// A string that does not expire.
+    /// Creates a string that does not expire.
     public static Item text(byte[] bytes) {
         return new Item(new Content.Text(Value.ofOwned(bytes)), NEVER);
     }
 
-    /// About how many bytes it takes, in memory and in a message.
+    /// Returns the approximate size of the item in bytes, both in memory and in a message.
     public long weight() {
         return content.value().length() + (long) OVERHEAD_BYTES;
     }
@@ -39,12 +39,14 @@ public record Item(Content content, long expiresAt, FieldExpiry fields) {
         return expiresAt != NEVER;
     }
 
-    /// When the key stops existing: at its expiry time, or when its last field expires.
+    /// Returns the time at which the key ceases to exist: its own expiry time or that of its last field, whichever
+    /// is earlier.
     public long endsAt() {
         return Math.min(expiresAt, fields.last());
     }
 
-    /// When the key or its first field expires, so that the row has to be deleted or changed.
+    /// Returns the time at which the key or its first field expires. At that time the row must be deleted or
+    /// changed.
     public long dueAt() {
         return Math.min(expiresAt, fields.first());
     }
@@ -53,7 +55,7 @@ public record Item(Content content, long expiresAt, FieldExpiry fields) {
         return endsAt() <= wallMillis;
     }
 
-    /// The same content with another end.
+    /// Returns a copy of this item with a different expiry time.
     public Item until(long end) {
         return new Item(content, end, fields);
     }

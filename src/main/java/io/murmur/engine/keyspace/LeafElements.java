@@ -9,31 +9,32 @@ import java.util.Objects;
 import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
-/// The elements of a leaf. Mutable.
+/// The mutable list of the elements of a leaf [Page].
 ///
-/// Most commands need one element of a leaf. So the elements stay in the row until they are asked for, and their bytes
-/// are copied from there when the leaf is written.
+/// Most commands need only one element of a leaf. An element is therefore decoded only when it is requested. When the
+/// leaf is written, the bytes of unchanged elements are copied from the stored row.
 final class LeafElements extends AbstractList<Element> implements RandomAccess {
 
     private static final int[] NO_PLACES = {};
     private static final Element[] NO_ELEMENTS = {};
 
-    /// A longer element is decoded at once. It is then copied once, however often it is read or written.
+    /// Elements above this size are decoded immediately. Such an element is then copied only once, however often it
+    /// is read or written.
     private static final int UNDECODED_BYTES_MAX = 1_024;
 
-    /// The row that they were read from.
+    /// The stored row from which the elements were read.
     private byte[] row = Value.EMPTY.bytes();
-    /// Where each element begins in the row, unless it is in [#decoded].
+    /// The offset of each element in the row. The offset is not used for an element that is in [#decoded].
     private int[] starts = NO_PLACES;
 
     private int[] ends = NO_PLACES;
-    /// Null for an element that is only in the row.
+    /// The decoded elements. An entry is null if the element exists only in the row.
     private @Nullable Element[] decoded = NO_ELEMENTS;
 
     private int size;
     private long bytes;
 
-    /// Reads them from the position of a reader of `row`.
+    /// Reads the elements. `in` must be a reader of `row` that is positioned at the first element.
     void readFrom(BytesReader in, byte[] row, int count) {
         this.row = row;
         resize(count + 1);
@@ -49,7 +50,7 @@ final class LeafElements extends AbstractList<Element> implements RandomAccess {
         }
     }
 
-    /// Returns [Element#bytes].
+    /// Skips one encoded element, and returns its size as defined by [Element#bytes].
     private static int skipElement(BytesReader in) {
         int name = in.count(in.remaining());
         int value = in.skip(name).count(in.remaining());
@@ -68,7 +69,7 @@ final class LeafElements extends AbstractList<Element> implements RandomAccess {
         return size;
     }
 
-    /// The sum of [Element#bytes].
+    /// Returns the sum of [Element#bytes] over all elements.
     long bytes() {
         return bytes;
     }
@@ -137,7 +138,7 @@ final class LeafElements extends AbstractList<Element> implements RandomAccess {
         shift(to, from);
     }
 
-    /// Moves the elements from one position on to another position.
+    /// Shifts all elements from index `from` onwards, so that they start at index `to`.
     private void shift(int from, int to) {
         System.arraycopy(starts, from, starts, to, size - from);
         System.arraycopy(ends, from, ends, to, size - from);

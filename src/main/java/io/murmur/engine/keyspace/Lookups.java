@@ -5,14 +5,15 @@ import io.murmur.resp.Request;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Counts the hits, misses and expired keys of one [Workspace]. Mutable.
+/// Counts the keyspace hits, misses and expired keys of one [Workspace].
 ///
-/// A command that has to wait for the disk starts again with a new workspace. So the counts are reported only when
-/// the command is complete.
+/// A command that has to wait for the disk is restarted with a new workspace. To avoid counting twice, the counts are
+/// reported only when the command has completed.
 public final class Lookups {
 
-    /// Ends a transaction that a node sends for its own purposes, such as the sample of `INFO keyspace`. Its lookups
-    /// do not count. It is an ordinary command, so that leaders of earlier versions accept it.
+    /// The last command of a transaction that a node sends for its own purposes, such as sampling for `INFO
+    /// keyspace`. It excludes the lookups of that transaction from the statistics. It is an ordinary `ECHO`, so
+    /// that leaders of earlier versions accept it.
     public static final Request UNCOUNTED = Request.of("ECHO", "KV.UNCOUNTED");
 
     private final Surroundings surroundings;
@@ -27,7 +28,7 @@ public final class Lookups {
         this.surroundings = surroundings;
     }
 
-    /// A command begins, which may be part of a transaction or script.
+    /// Records the start of a command, which may be part of a transaction or script.
     public void begin(Request command) {
         isCounting = surroundings.countsLookups(command);
         if (!isCounting && command.size() == 2 && command.is(0, "ECHO") && command.is(1, "KV.UNCOUNTED")) {
@@ -36,13 +37,13 @@ public final class Lookups {
         }
     }
 
-    /// The command has ended.
+    /// Records the end of the command.
     public void end() {
         isCounting = false;
         last = null;
     }
 
-    /// Some commands look at a key several times in a row, which counts once.
+    /// Records a lookup. Consecutive lookups of the same key by one command count once.
     void lookedUp(Key key, boolean exists) {
         if (isCounting && !Objects.equals(key, last) && !HiddenKeys.isHidden(key)) {
             last = key;
@@ -59,7 +60,7 @@ public final class Lookups {
         hasExpiredFields = true;
     }
 
-    /// Whether a key or a field was deleted because it had expired.
+    /// Returns whether a key or a field was deleted because it had expired.
     public boolean hasExpired() {
         return expired > 0 || hasExpiredFields;
     }

@@ -7,20 +7,21 @@ import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What subscribers are told, once the changes of its command are committed.
+/// A message or keyspace event that is delivered to subscribers after the changes of its command are committed.
 public sealed interface Notice {
-    /// Classes of keyspace events, beside those of [CollectionType#letter].
+    /// The letter of the generic class of keyspace events. These constants name the classes that
+    /// [CollectionType#letter] does not cover.
     char GENERIC = 'g';
     char TEXT = '$';
     char EXPIRED = 'x';
     char NEW = 'n';
 
-    /// A message of a transaction or script.
+    /// A message that a transaction or script has published.
     record Published(Value channel, Value payload, boolean isSharded) implements Notice {}
 
     /// A keyspace event.
     ///
-    /// @param kind the letter of its class
+    /// @param kind the letter of the event's class
     record KeyEvent(char kind, String event, Key key) implements Notice {}
 
     static void write(List<Notice> notices, BytesWriter out) {

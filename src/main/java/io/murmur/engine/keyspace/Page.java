@@ -7,43 +7,44 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A node of the B+ tree of a collection, while a command works on it. A leaf has elements, any other one children.
-/// Mutable.
+/// A mutable, in-memory node of the B+ tree of a collection (see [Elements]). A leaf contains elements, and an inner
+/// page contains children.
 ///
-/// Pages are small, because each change writes at least a leaf and the root to the log.
+/// Pages are small, because each change writes at least one leaf and the root to the log.
 final class Page {
     private static final int LEAF_BYTES_MAX = 512;
     private static final int LEAF_ELEMENTS_MAX = 32;
-    /// A collection stays in the row of its key until it has so many times the limits of a leaf.
+    /// A collection stays in the row of its key until it exceeds the limits of a leaf by this factor.
     private static final int ROOT_LEAVES = 2;
     private static final int CHILDREN_MAX = 32;
-    /// Room for what a change usually adds to a page.
+    /// The extra buffer capacity for the bytes that a change usually adds to a page.
     private static final int GROWTH_BYTES = 64;
 
-    /// A page with less than this part of the most is joined with a neighbour.
+    /// A page is merged with a neighbour when it falls below its limits divided by this number.
     private static final int SPARSE_PART = 4;
 
-    /// Added to the height in a row in which [Corrections] follow the children.
+    /// The flag in the height byte of a row that says that [Corrections] follow the children.
     private static final int HAS_CORRECTIONS = 0x80;
 
-    /// A page as its parent knows it.
+    /// The entry for a child page in its parent.
     static final class Child {
-        /// No name in it is smaller, and all names before it are. Of the first child it means nothing.
+        /// The lower bound of the names in this subtree. All names in earlier children are smaller. The bound
+        /// of the first child is not used.
         byte[] from;
 
-        /// How many elements are below it.
+        /// The number of elements in this subtree.
         long count;
 
-        /// Of its row; 0 while it has none.
+        /// The page number, which identifies the row of the page. It is 0 until the page is first written.
         long number;
 
-        /// Null unless it is kept in memory.
+        /// The decoded page, or null if it is not in memory.
         @Nullable
         Page page;
 
         boolean isChanged;
 
-        /// What the counts in its row lack.
+        /// The corrections that must be applied to the counts in the row of this page.
         Corrections corrections = Corrections.NONE;
 
         Child(byte[] from, long count, long number) {
@@ -52,7 +53,7 @@ final class Page {
             this.number = number;
         }
 
-        /// A new one.
+        /// Creates the entry for a new page that has no row yet.
         Child(byte[] from, Page page) {
             this(from, page.count(), 0);
             this.page = page;
@@ -60,12 +61,12 @@ final class Page {
         }
     }
 
-    /// 0 for a leaf.
+    /// The number of levels below this page. A leaf has height 0.
     final int height;
 
     final LeafElements elements = new LeafElements();
     final Children children = new Children();
-    /// The bytes of the row that it was read from or last written to; null if it has none.
+    /// The bytes of the row that this page was read from or last written to, or null for a new page.
     byte @Nullable [] stored;
 
     Page(int height) {
@@ -88,7 +89,8 @@ final class Page {
         return elements.bytes();
     }
 
-    /// A long element has a leaf of its own.
+    /// Returns whether the page must be split. A leaf with a single element is never split, however long the
+    /// element is.
     boolean isOverfull() {
         return exceeds(1);
     }
@@ -115,7 +117,7 @@ final class Page {
                 && bytes() + other.bytes() <= LEAF_BYTES_MAX;
     }
 
-    /// Where a name is in a leaf; else -1 minus the place at which it would be.
+    /// Searches a leaf for a name. Returns its index, or `-1 - insertionPoint` if the name is absent.
     int placeOf(byte[] name) {
         int from = 0;
         int to = elements.size();
@@ -131,7 +133,7 @@ final class Page {
         return -1 - from;
     }
 
-    /// The child in which a name is or would be.
+    /// Returns the index of the child whose subtree contains the name, or would contain it.
     int childOf(byte[] name) {
         int first = 0;
         int last = children.size() - 1;
@@ -146,7 +148,7 @@ final class Page {
         return first;
     }
 
-    /// Gives the second half to a new page.
+    /// Moves the second half of this page to a new page, and returns the entry for the new page.
     Child split() {
         Page second = new Page(height);
         if (!isLeaf()) {
@@ -161,7 +163,7 @@ final class Page {
         return new Child(boundBetween(elements.getLast(), second.elements.getFirst()), second);
     }
 
-    /// The shortest beginning of the second name that tells it from the first.
+    /// Returns the shortest prefix of the second name that is greater than the first name.
     private static byte[] boundBetween(Element first, Element second) {
         return Arrays.copyOf(second.name(), Arrays.mismatch(first.name(), second.name()) + 1);
     }
@@ -170,9 +172,10 @@ final class Page {
         return elements.size() == 1 && bytes() > LEAF_BYTES_MAX;
     }
 
-    /// Gives an element a new leaf beside that of a long one, which so is not written again.
+    /// Puts an element into a new leaf next to a leaf that contains one long element. This avoids rewriting the
+    /// long element.
     ///
-    /// @param full the page of child `at`
+    /// @param full the leaf with the long element, which is child `at`
     void addLeafBeside(int at, Page full, Element element, boolean isBefore) {
         Page leaf = new Page(0);
         leaf.elements.add(element);
@@ -184,9 +187,9 @@ final class Page {
         }
     }
 
-    /// Takes over all of the next page.
+    /// Appends all elements or children of the next page to this page.
     ///
-    /// @param from where that one begins
+    /// @param from the lower bound of the names in the next page
     void join(byte[] from, Page next) {
         if (!isLeaf()) {
             next.children.get(0).from = from;
@@ -197,7 +200,7 @@ final class Page {
         elements.addAll(next.elements);
     }
 
-    /// Its bytes, and `rest` behind them.
+    /// Encodes this page, and appends `rest`.
     byte[] encoded(byte[] rest) {
         Corrections pending = children.pending();
         BytesWriter out = new BytesWriter(
@@ -212,14 +215,14 @@ final class Page {
         return out.raw(rest).toByteArray();
     }
 
-    /// Whether these bytes are those of a leaf.
+    /// Returns whether the encoded page is a leaf.
     static boolean encodesLeaf(Value encoded) {
         return encoded.bytes()[0] == 0;
     }
 
     /// Decodes the page at the start of a row.
     ///
-    /// @param in reads the row, and stands behind the page afterwards
+    /// @param in a reader of the row. Afterwards it is positioned at the first byte after the page
     static Page readFrom(BytesReader in, byte[] row) {
         int kind = in.u8();
         Page page = new Page(kind & ~HAS_CORRECTIONS);

@@ -12,17 +12,19 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The rows that hold the pages of large collections.
+/// Reads, writes and frees the hidden rows that store the pages of a large collection.
 ///
-/// Deleting a million elements must not stop a partition. So a page with others below it is only marked, by a row
-/// that has expired already. When the leader comes to that row it deletes the page, and marks the next level.
+/// Deleting a million elements must not stall a partition, so subtrees are freed lazily. The top page of a deleted
+/// subtree is only marked as garbage, with a row that has already expired. When the leader processes that expired
+/// row, it deletes the page and marks the next level.
 ///
 /// @param owner the key of the collection
 public record Pages(Workspace keys, Key owner) {
 
     private static final Item GARBAGE = Item.text(Value.EMPTY.bytes()).until(0);
 
-    /// For one page. With more, inner pages are written less often, but the root becomes larger.
+    /// The maximum number of corrections for one page. With a higher limit, inner pages are written less often, but
+    /// the root becomes larger.
     private static final int CORRECTIONS_MAX = 6;
 
     private Key rowOf(long number) {
@@ -41,10 +43,10 @@ public record Pages(Workspace keys, Key owner) {
         return row;
     }
 
-    /// Writes the pages below `parent` that have changed. An inner page in which only a few counts have changed
-    /// gets [Corrections] instead.
+    /// Writes the changed pages below `parent`. If only a few counts have changed in an inner page, the changes are
+    /// recorded as [Corrections] instead.
     ///
-    /// @return the corrections that the row of `parent` needs now; null if it has to be written
+    /// @return the additional corrections that the row of `parent` needs, or null if that row must be rewritten
     @Nullable
     Corrections writeBelow(Page parent) {
         Corrections needed = parent.children.hasStoredOrder() ? Corrections.NONE : null;
@@ -73,7 +75,7 @@ public record Pages(Workspace keys, Key owner) {
             return added.inParent(at);
         }
         write(child);
-        // The row of the parent must forget the corrections, or readers would apply them a second time.
+        // The parent's row must drop the corrections. Otherwise readers would apply them a second time.
         child.corrections = Corrections.NONE;
         return null;
     }
@@ -88,7 +90,7 @@ public record Pages(Workspace keys, Key owner) {
         }
     }
 
-    /// Takes numbers for new pages, and returns the number before the first of them.
+    /// Allocates `count` page numbers, and returns the number before the first of them.
     public long takeNumbers(long count) {
         Key counter = keys.beside(owner, HiddenKeys.LAST_PAGE);
         long last = numberIn(keys.find(counter));
@@ -96,17 +98,17 @@ public record Pages(Workspace keys, Key owner) {
         return last;
     }
 
-    /// The number in a row such as [HiddenKeys#LAST_PAGE].
+    /// Decodes the number in a counter row such as [HiddenKeys#LAST_PAGE]. A missing row counts as 0.
     public static long numberIn(@Nullable Item counter) {
         return counter == null ? 0 : new BytesReader(counter.content().value().bytes()).varint();
     }
 
-    /// The inverse of [#numberIn].
+    /// Encodes a number as a counter row. This is the inverse of [#numberIn].
     public static Item counterAt(long number) {
         return Item.text(new BytesWriter(Long.BYTES).varint(number).toByteArray());
     }
 
-    /// Frees the pages of an item that no key holds any more.
+    /// Frees the pages of an item that has been deleted or replaced.
     void free(Item item) {
         if (item.content().hasPages()) {
             freeBelow(Page.of(item.content().value()));
@@ -115,12 +117,13 @@ public record Pages(Workspace keys, Key owner) {
 
     /// Frees a page.
     ///
-    /// @param withChildren whether the pages that its row names go with it
+    /// @param withChildren whether to also free the pages that its row refers to
     void free(long number, boolean withChildren) {
         if (!withChildren) {
             keys.write(rowOf(number), null);
         } else if (keys.hasChanged(rowOf(number))) {
-            // A script that replaces a large value again and again would otherwise log every version of it.
+            // Free a page that this workspace has written immediately. Otherwise a script that replaces a large value
+            // repeatedly would log every version of it.
             freeBelow(read(number));
             free(number, false);
         } else {
@@ -132,7 +135,7 @@ public record Pages(Workspace keys, Key owner) {
         parent.children.all().forEach(child -> free(child.number, parent.height > 1));
     }
 
-    /// Deletes the page that the owner marks, if that is an expired row of [HiddenKeys#garbage].
+    /// Deletes a garbage page and frees its children. Does nothing unless `owner` is a row of [HiddenKeys#garbage].
     void collect() {
         long number = HiddenKeys.pageOfGarbage(owner);
         if (number != 0 && keys.has(rowOf(number))) {
@@ -141,12 +144,12 @@ public record Pages(Workspace keys, Key owner) {
         }
     }
 
-    /// Whether the pages of both collections are in the same group.
+    /// Returns whether the pages of both collections are in the same group.
     boolean isBeside(Pages other) {
         return rowOf(0).equals(other.rowOf(0));
     }
 
-    /// The same content in pages of its own, which belong to `target`.
+    /// Returns a copy of an item, with new pages that belong to `target`.
     Item copy(Item item, Pages target) {
         if (!(item.content() instanceof Content.Head(var type, var head))) {
             return item;
@@ -169,9 +172,9 @@ public record Pages(Workspace keys, Key owner) {
         }
     }
 
-    /// All rows of the pages of an item; none if they exceed a limit.
+    /// Returns all page rows of an item, or an empty map if they exceed a limit.
     ///
-    /// @param levelsMax how many levels of pages there may be
+    /// @param levelsMax the maximum number of levels below the root
     public Map<Key, Item> all(Item item, int levelsMax, long bytesMax) {
         Map<Key, Item> rows = new LinkedHashMap<>();
         if (item.content().hasPages()) {
@@ -183,12 +186,13 @@ public record Pages(Workspace keys, Key owner) {
         return rows;
     }
 
-    /// How many levels of pages an item has below it.
+    /// Returns the number of page levels below the root of an item.
     public static int levelsBelow(Item item) {
         return item.content().hasPages() ? Page.of(item.content().value()).height : 0;
     }
 
-    /// The rows of the children of an item, or of a page that is not in the lowest level.
+    /// Returns the keys of the rows of a page's children. `parent` must be the item of a collection or the row of
+    /// an inner page.
     public static List<Key> rowsBelow(Item parent) {
         Page page = Page.of(parent.content().value());
         return IntStream.range(0, page.children.size())
@@ -196,7 +200,8 @@ public record Pages(Workspace keys, Key owner) {
                 .toList();
     }
 
-    /// Returns how much of `room` is left, which is negative if it was too little.
+    /// Adds the rows below `parent` to `rows`. Returns the unused part of `room`, which is negative if the rows did
+    /// not fit.
     private long gatherBelow(Page parent, long room, Map<Key, Item> rows) {
         long left = room;
         for (int at = 0; at < parent.children.size() && left >= 0; at++) {

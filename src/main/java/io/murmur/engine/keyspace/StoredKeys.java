@@ -4,62 +4,68 @@ import io.murmur.machine.Key;
 import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
-/// The keys as they are before a command.
+/// Gives a [Workspace] read access to the keys as they were before the command. Each protocol provides an
+/// implementation.
 @FunctionalInterface
 public interface StoredKeys {
 
-    /// The item of `key`, which may have expired; null if there is none. An implementation whose item is only on
-    /// disk throws, has it loaded, and runs the command again: it has changed nothing.
+    /// Returns the item of `key`, or null if there is none. The item may have expired.
+    ///
+    /// If the item is only on disk, an implementation may throw an exception, load the item, and execute the
+    /// command again. This is safe because the command has changed only its workspace.
     @Nullable
     Item find(Key key);
 
-    /// Some keys behind `key`, and all that stand between them. Deleted ones may be among them, without an item.
-    /// Only the last page is empty.
+    /// Returns the next page of keys after `key`, without gaps. The page may contain deleted keys, whose item is
+    /// null. An empty page marks the end.
     ///
-    /// @param databases the set of databases whose keys are wanted, see [Key#isIn]
-    /// @param rows about how many
+    /// @param databases the bit mask of the databases to list; see [Key#isIn]
+    /// @param rows the approximate size of the page
     default NavigableMap<Key, @Nullable Item> pageAfter(int databases, Key key, int rows) {
         throw new Aborted("NOTSUPPORTED", "keys cannot be listed here; nothing was done");
     }
 
-    /// Called again and again while a long command runs.
+    /// Checks the time limit. It is called periodically while a long command executes.
     ///
-    /// @throws Aborted when the command has run for too long
+    /// @throws Aborted if the command has exceeded its time limit
     default void checkTime() {}
 
-    /// The protocol that stores these keys, for errors.
+    /// Returns the name of the protocol that stores these keys, for error messages.
     default String protocol() {
         return "raft";
     }
 
-    /// False if the item of a key surely has no pages. Then it can be replaced without being read.
+    /// Returns false if the item of a key is known to have no pages. Such an item can be replaced without being
+    /// read.
     default boolean mayHavePages(Key key) {
         return true;
     }
 
-    /// Whether a running flush still has to delete this key, which exists. A lookup then deletes it.
+    /// Returns whether a flush that is in progress has yet to delete this existing key. If so, a lookup deletes the
+    /// key.
     default boolean isFlushed(Key key) {
         return false;
     }
 
-    /// Whether a command may use a key.
+    /// Returns whether a command may access a key.
     default boolean holds(Key key, Surroundings surroundings) {
         return surroundings.holds(key);
     }
 
-    /// Whether the command is part of a transaction across groups, which has lower limits.
+    /// Returns whether the command is part of a cross-group transaction, which has lower limits.
     default boolean isAcrossGroups() {
         return false;
     }
 
-    /// Whether a lookup may remove the expired fields of a hash, which reads pages and can take new page numbers. A
-    /// transaction across groups leaves that to the leader, since it would have to fetch each page.
+    /// Returns whether a lookup may remove the expired fields of a hash. Removing them reads pages and may allocate
+    /// page numbers. A cross-group transaction leaves this work to the leader, because it would have to fetch each
+    /// page.
     default boolean mayRemoveFields() {
         return !isAcrossGroups();
     }
 
-    /// The key under which a hidden row is found that is in the same group as `owner`. Each group numbers its
-    /// pages, so this matters to a command whose keys are in several groups.
+    /// Returns the key of a hidden row in the same group as `owner`. Each group numbers its own pages, so a command
+    /// whose keys are in several groups needs this mapping.
     default Key beside(Key owner, Key hidden) {
         return hidden;
     }

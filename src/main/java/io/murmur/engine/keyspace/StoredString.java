@@ -6,27 +6,30 @@ import io.murmur.resp.CommandError;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// The string of one key, while a command reads or changes parts of it. Mutable.
+/// A mutable view of the string of one key, which a command uses to read or change parts of it.
 ///
-/// A short string is in the row of its key. A large one is split into [Chunks], if the cluster
-/// [allows that][Surroundings#maySplitStrings]. Nothing reaches the workspace before [#save].
+/// A short string is stored in the row of its key. A large string is split into [Chunks], if the cluster [allows
+/// that][Surroundings#maySplitStrings]. Changes reach the workspace only in [#save].
 public final class StoredString {
-    /// The limit of Redis.
+    /// The maximum length of a string, which is the same as in Redis.
     private static final int LENGTH_MAX = 512 << 20;
 
-    /// A string that is written whole stays in one row up to this length, where it is fastest to read whole.
+    /// A string that is written as a whole stays in one row up to this length, because one row is the fastest to
+    /// read.
     private static final int WHOLE_ROW_BYTES_MAX = 128 << 10;
 
-    /// The same for a string of which a part is changed.
+    /// A string that is partially updated stays in one row up to this length.
     private static final int EDITED_ROW_BYTES_MAX = 16 << 10;
 
-    /// Every node reads this much at once: a node with a larger heap may have accepted the value.
+    /// The length that every node can read at once, even if its own limit is lower. A node with a larger heap may
+    /// have accepted the value.
     private static final int READABLE_BYTES = 16 << 20;
 
-    /// See [Workspace#spend].
+    /// The number of scanned bytes that count as one step of work; see [Workspace#spend].
     private static final int SCANNED_BYTES_PER_STEP = 16;
 
-    /// Takes the stored pieces of a string in ascending order, and changes none. All bytes between them are 0.
+    /// Receives the stored pieces of a string in ascending order, and must not modify them. All bytes between the
+    /// pieces are 0.
     @FunctionalInterface
     public interface Visitor {
         /// Returns whether to continue.
@@ -39,16 +42,16 @@ public final class StoredString {
     private final boolean exists;
     private final long expiresAt;
 
-    /// The string, unless it has chunks.
+    /// The bytes of the string, unless it is split into chunks.
     private byte[] whole = Value.EMPTY.bytes();
 
     private @Nullable Chunks chunks;
     private boolean isChanged;
 
-    /// The string that a key holds; an empty one if the key does not exist.
+    /// Opens the string of a key. The string is empty if the key does not exist.
     ///
-    /// @param valueBytesMax see [Invocation]
-    /// @throws CommandError when the key holds another type
+    /// @param valueBytesMax the maximum length of a value; see [Invocation]
+    /// @throws CommandError if the key holds another type
     public StoredString(Workspace keys, Key key, int valueBytesMax) {
         Item item = keys.find(key);
         this.keys = keys;
@@ -64,12 +67,12 @@ public final class StoredString {
         }
     }
 
-    /// Replaces whatever a key holds by a string, without an event.
+    /// Sets a key to a string, whatever type the key held before. The caller publishes the keyspace event.
     ///
-    /// @param expiresAt see [Item]
+    /// @param expiresAt the expiry time of the key, or [Item#NEVER]
     public static void put(Workspace keys, Key key, byte[] text, long expiresAt) {
         if (needsChunks(keys, text)) {
-            // An earlier value that this command has written must not count against its limit any more.
+            // First drop a value that this command wrote earlier, so that it does not count against the size limit.
             if (keys.hasChanged(key)) {
                 keys.put(key, Item.text(Value.EMPTY.bytes()));
             }
@@ -83,7 +86,8 @@ public final class StoredString {
         return text.length > WHOLE_ROW_BYTES_MAX && keys.surroundings().maySplitStrings();
     }
 
-    /// Splits a large string that an earlier release has stored in one row. Call it when that row is written anyway.
+    /// Splits a large string that an earlier release has stored in one row. Call this method when that row is about
+    /// to be written anyway.
     public static void splitIfLarge(Workspace keys, Key key) {
         if (keys.find(key) instanceof Item(Content.Text(var value), var end, _)
                 && needsChunks(keys, value.bytes())) {
@@ -91,14 +95,14 @@ public final class StoredString {
         }
     }
 
-    /// The length of a string, or of the head of a collection.
+    /// Returns the length of a string. For a collection, returns the length of its head.
     public static int lengthOf(Content content) {
         return content instanceof Content.Head(var type, var head) && type == CollectionType.STRING
                 ? Chunks.lengthIn(head)
                 : content.value().length();
     }
 
-    /// Whether the key existed when it was read.
+    /// Returns whether the key existed when it was read.
     public boolean exists() {
         return exists;
     }
@@ -107,9 +111,10 @@ public final class StoredString {
         return chunks == null ? whole.length : chunks.length();
     }
 
-    /// A copy of the bytes from `from` to `to`, exclusive. Behind the end of the string all bytes are 0.
+    /// Returns a copy of the bytes from `from` (inclusive) to `to` (exclusive). Bytes after the end of the string
+    /// are 0.
     ///
-    /// @throws Aborted when they are too many to hold in memory
+    /// @throws Aborted if the range is too large to hold in memory
     public byte[] read(int from, int to) {
         long readable = Math.min(Math.max(valueBytesMax, READABLE_BYTES), keys.bytesMax());
         if (chunks != null && to - from > readable) {
@@ -133,11 +138,11 @@ public final class StoredString {
         return bytes;
     }
 
-    /// Shows the pieces that hold the bytes from `from` to `to`, exclusive, without keeping them in memory. Pieces
-    /// may reach beyond that range.
+    /// Passes to `visitor` the pieces that contain the bytes from `from` (inclusive) to `to` (exclusive), without
+    /// keeping them in memory. A piece may extend beyond that range.
     public void scan(int from, int to, Visitor visitor) {
         visit(from, to, (offset, piece) -> {
-            // Scripts estimate the cost of a string in one row by themselves.
+            // For a string in one row, the script package estimates the cost itself.
             keys.spend(chunks == null ? 0 : piece.length / SCANNED_BYTES_PER_STEP);
             return visitor.take(offset, piece);
         });
@@ -151,9 +156,9 @@ public final class StoredString {
         }
     }
 
-    /// Overwrites the bytes from `offset` on. The string is padded with zeros as far as that needs.
+    /// Overwrites bytes, starting at `offset`. The string is padded with zeros if necessary.
     ///
-    /// @throws CommandError when it would become too long
+    /// @throws CommandError if the string would become too long
     public void write(long offset, byte[] part) {
         boolean maySplit = chunks != null || keys.surroundings().maySplitStrings();
         if (offset > (maySplit ? LENGTH_MAX : valueBytesMax) - part.length) {
@@ -164,7 +169,7 @@ public final class StoredString {
             chunks = Chunks.replacing(keys, key, whole);
         }
         if (chunks == null) {
-            // The array of the stored row must not change.
+            // Copy before the first change, because the array of the stored row must not be modified.
             whole = isChanged && newLength == whole.length ? whole : Arrays.copyOf(whole, newLength);
             System.arraycopy(part, 0, whole, (int) offset, part.length);
         } else {
@@ -173,7 +178,8 @@ public final class StoredString {
         isChanged = true;
     }
 
-    /// Stores the string with a keyspace event, if [#write] was called. Call it last. The key keeps its expiry time.
+    /// Stores the string and publishes a keyspace event, if [#write] was called. This must be the last call on this
+    /// object. The key keeps its expiry time.
     public void save(String event) {
         if (!isChanged) {
             return;

@@ -3,111 +3,116 @@ package io.murmur.engine.keyspace;
 import io.murmur.machine.Key;
 import io.murmur.resp.Request;
 
-/// What commands see of their partition and of the cluster, beside keys.
+/// Gives commands information about their partition and the cluster, such as which keys belong to the partition and
+/// which features all nodes support.
 public interface Surroundings {
-    /// All keys are here, and nobody subscribes to anything.
+    /// An environment in which one partition holds all keys, and there are no subscribers.
     Surroundings ALONE = new Surroundings() {};
 
-    /// Whether a key belongs to this partition. Scripts and `SORT` name keys that no server has looked at.
+    /// Returns whether a key belongs to this partition. The engine must check this, because scripts and `SORT` can
+    /// name keys that the server has not routed.
     default boolean holds(Key key) {
         return true;
     }
 
-    /// Whether the namespace of this partition has transactions across groups.
+    /// Returns whether the namespace of this partition supports cross-group transactions.
     default boolean commitsAcrossGroups() {
         return false;
     }
 
-    /// Whether a key is in the namespace of this partition, and that commits across groups. For errors.
+    /// Returns whether a key is in the namespace of this partition, and that namespace supports cross-group
+    /// transactions. Used for error messages.
     default boolean commitsWith(Key key) {
         return false;
     }
 
-    /// Whether a key must not be used at the moment, since its namespace is being added or changes its protocol.
+    /// Returns whether a key is temporarily unavailable, because its namespace is being added or is changing its
+    /// protocol.
     default boolean isReserved(Key key) {
         return false;
     }
 
-    /// The name of the namespace of a key, for errors.
+    /// Returns the name of a key's namespace, for error messages.
     default String namespaceOf(Key key) {
         return "default";
     }
 
-    /// Whether the keys whose names begin like that of `prefix` belong to this partition, as far as they are in one
-    /// namespace.
+    /// Returns whether this partition holds all keys of one namespace whose names begin with `prefix`.
     default boolean holdsAllWith(Key prefix) {
         return true;
     }
 
-    /// Whether the cluster has more namespaces than that of this partition.
+    /// Returns whether the cluster has other namespaces than the namespace of this partition.
     default boolean hasOtherNamespaces() {
         return false;
     }
 
-    /// How many numbered databases may be used: 1 until the others are switched on.
+    /// Returns the number of usable databases. It is 1 until numbered databases are enabled.
     default int databases() {
         return Key.DATABASES;
     }
 
-    /// Whether keyspace events of a class are switched on.
+    /// Returns whether a class of keyspace events is enabled.
     default boolean wantsEvents(char kind) {
         return false;
     }
 
-    /// A row has changed, so clients must drop the key from their caches.
+    /// Reports that a row has changed, so that clients drop the key from their caches.
     ///
-    /// @param writer the [Client#writer] that alone caused the change, or 0
+    /// @param writer the [Client#writer] that was the only cause of the change, or 0
     default void changed(Key key, long writer) {}
 
-    /// Whether the keys that a command looks up count as hits and misses.
+    /// Returns whether the lookups of a command count as keyspace hits and misses.
     default boolean countsLookups(Request command) {
         return false;
     }
 
-    /// Takes the [Lookups] of a command, transaction or script that is complete.
+    /// Records the [Lookups] of a completed command, transaction or script.
     default void counted(int hits, int misses, int expired) {}
 
-    /// Whether the time of the partition may go back to that of the clocks, after they were ahead.
+    /// Returns whether the partition's time may move back to the time of the clocks, after the clocks were ahead.
     default boolean mayTurnTimeBack() {
         return false;
     }
 
-    /// Whether all nodes can read a string that is split into chunks.
+    /// Returns whether all nodes can read a string that is split into chunks.
     default boolean maySplitStrings() {
         return false;
     }
 
-    /// Whether all nodes can read the pages of a collection whose counts are corrected by the pages above them.
+    /// Returns whether all nodes can read collection pages that contain count corrections.
     default boolean mayCorrectCounts() {
         return false;
     }
 
-    /// Whether replies may tell other nodes how long their commands have waited at the leader.
+    /// Returns whether replies to other nodes may report how long their commands were queued at the leader.
     default boolean reportsQueueTime() {
         return false;
     }
 
-    /// Whether all nodes know locks and fences.
+    /// Returns whether all nodes support locks and fencing tokens.
     default boolean hasLocks() {
         return true;
     }
 
-    /// Whether all nodes can read a hash whose fields expire.
+    /// Returns whether all nodes can read a hash whose fields expire.
     default boolean mayExpireFields() {
         return true;
     }
 
-    /// Whether the group may have rows of transactions across groups, even if its namespace allows no new ones.
+    /// Returns whether the group may have rows of cross-group transactions, even if its namespace allows no new
+    /// ones.
     default boolean mayShareTransactions() {
         return false;
     }
 
-    /// Whether all nodes know the steps that give a transaction across groups one time, and the steps of a flush.
+    /// Returns whether all nodes support the steps that give a cross-group transaction a single time, and the steps
+    /// of a flush.
     default boolean hasTransactionTime() {
         return true;
     }
 
-    /// How many subscribers a message would reach.
+    /// Returns the number of subscribers that would receive a message on a channel.
     default long receivers(byte[] channel, boolean isSharded) {
         return 0;
     }

@@ -1,10 +1,10 @@
 package io.murmur.engine.keyspace;
 
-/// How much one command, script or transaction may do, `murmur.commands` in the configuration.
+/// The resource limits of one command, script or transaction. They are configured under `murmur.commands`.
 ///
-/// @param millis how long it may run
-/// @param scriptSteps how many steps its scripts may take together, see [Workspace#spend]
-/// @param scriptBytes how much memory a script may hold
+/// @param millis the maximum execution time
+/// @param scriptSteps the maximum number of steps of all its scripts together; see [Workspace#spend]
+/// @param scriptBytes the maximum memory that a script may hold
 public record WorkLimits(int millis, long scriptSteps, long scriptBytes) {
 
     /// The defaults of the reference configuration.

@@ -12,13 +12,14 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// What a command, transaction or script sees and changes: stored keys, and over them its changes so far. Mutable.
+/// The mutable view of the keys on which a command, transaction or script executes. It overlays the [StoredKeys] with
+/// the changes made so far. Afterwards the protocol replicates the [#changes], or discards the workspace.
 ///
-/// A key whose time is over does not exist. Who finds it deletes it, so that the delete is recorded before anybody is
-/// told that the key is gone. The same holds for the expired fields of a hash, up to a limit for each workspace. So
-/// the commands of hashes have to skip the expired fields that are left.
+/// An expired key does not exist. A lookup that finds such a key deletes it, so that the deletion is recorded before
+/// any client learns that the key is gone. A lookup also removes the expired fields of a hash, but only up to a limit
+/// per workspace. Hash commands must therefore skip the expired fields that remain.
 public final class Workspace {
-    /// What an element counts beside its bytes.
+    /// The size that is charged for each element in addition to its bytes.
     public static final int OVERHEAD_BYTES = 32;
 
     private static final int STEPS_PER_CHECK = 1 << 16;
@@ -28,8 +29,8 @@ public final class Workspace {
 
     private static final int LAST_PAGE_ROWS = 500;
 
-    /// About how much a workspace reads and changes to remove expired fields. It is also at most a part of the
-    /// workspace's limit, so that a mass expiry does not make commands too large.
+    /// The approximate limit on the bytes that one workspace reads and changes to remove expired fields. The limit
+    /// is also capped at a fraction of [#bytesMax], so that a mass expiry does not make commands too large.
     private static final long FIELD_REMOVAL_BYTES_MAX = 256 << 10;
 
     private static final int FIELD_REMOVAL_PART = 16;
@@ -53,13 +54,17 @@ public final class Workspace {
     private @Nullable Blocked blocked;
     private @Nullable Aborted refusal;
 
-    /// One without limits, subscribers or chance: a random choice takes the first element.
+    /// Creates a workspace without limits, subscribers or randomness. A random choice always selects the first
+    /// element.
     public Workspace(StoredKeys stored, long wallMillis) {
         this(stored, wallMillis, Surroundings.ALONE, () -> 0, Long.MAX_VALUE);
     }
 
-    /// @param wallMillis the time that decides what has expired, the same for all its commands
-    /// @param bytesMax how much may be changed, and how much may be gathered
+    /// Creates a workspace without changes.
+    ///
+    /// @param wallMillis the time that decides what has expired. It is the same for all commands in this workspace
+    /// @param bytesMax the limit on the changed bytes, and separately on the bytes that are read into memory (see
+    ///     [#gather])
     public Workspace(
             StoredKeys stored, long wallMillis, Surroundings surroundings, RandomGenerator random, long bytesMax) {
         this.stored = stored;
@@ -70,24 +75,25 @@ public final class Workspace {
         this.lookups = new Lookups(surroundings);
     }
 
-    /// A workspace on the same stored keys in which nothing has expired.
+    /// Returns a new workspace on the same stored keys, in which nothing has expired.
     public Workspace timeless() {
         return new Workspace(stored, Long.MIN_VALUE, surroundings, random, bytesMax);
     }
 
-    /// The time, for a command whose reply or changes depend on its exact value.
+    /// Returns the current time, for a command whose reply or changes depend on its exact value. The results are
+    /// then valid only at this time; see [#validUntilMillis].
     public long wallMillis() {
         validUntilMillis = Long.MIN_VALUE;
         return wallMillis;
     }
 
-    /// The time, without an effect on [#validUntilMillis]. It is for housekeeping, and for comparisons with the expiry
-    /// times of an item that [#find] has returned.
+    /// Returns the current time without affecting [#validUntilMillis]. Use it for housekeeping, and for comparisons
+    /// with the expiry times of an item that [#find] has returned.
     public long untrackedMillis() {
         return wallMillis;
     }
 
-    /// Whether a time is now or in the past.
+    /// Returns whether `millis` is the current time or in the past.
     public boolean hasReached(long millis) {
         if (millis > wallMillis) {
             validUntilMillis = Math.min(validUntilMillis, millis);
@@ -95,7 +101,8 @@ public final class Workspace {
         return millis <= wallMillis;
     }
 
-    /// The commands so far would have had the same results at any later time that is before this one.
+    /// Returns the time until which the results are valid. The commands executed so far would have had the same
+    /// results at any time from now until then (exclusive).
     public long validUntilMillis() {
         return validUntilMillis;
     }
@@ -112,7 +119,7 @@ public final class Workspace {
         return lookups;
     }
 
-    /// The item of `key`; null if it does not exist.
+    /// Returns the item of `key`, or null if the key does not exist. An expired key is deleted.
     public @Nullable Item find(Key key) {
         spend(KEY_STEPS);
         Item found = changes.containsKey(key) ? changes.get(key) : stored.find(key);
@@ -141,7 +148,8 @@ public final class Workspace {
         return null;
     }
 
-    /// Only the first lookup of a key may change it, because later a command may hold its [Elements].
+    /// Removes some expired fields of a hash. Only the first lookup of a key may do this, because afterwards a
+    /// command may hold the key's [Elements].
     private @Nullable Item removeExpiredFields(Key key, Item item) {
         long room = Math.min(FIELD_REMOVAL_BYTES_MAX, bytesMax / FIELD_REMOVAL_PART) - fieldRemovalBytes;
         if (room <= 0 || changes.containsKey(key) || !stored.mayRemoveFields()) {
@@ -153,17 +161,19 @@ public final class Workspace {
         return changes.get(key);
     }
 
-    /// Whether the key exists.
+    /// Returns whether the key exists.
     public boolean has(Key key) {
         return find(key) != null;
     }
 
-    /// Whether a listed key exists. If it has expired it is deleted, so that it stays away if the time goes back.
+    /// Returns whether a key from [#pageAfter] exists. An expired key is deleted, so that it does not reappear if
+    /// the time moves back.
     public boolean hasListed(Key key, Item item) {
         return !(item.hasEndedAt(wallMillis) || stored.isFlushed(key)) || has(key);
     }
 
-    /// See [StoredKeys#pageAfter]. Items may have expired.
+    /// Returns the next page of keys, like [StoredKeys#pageAfter], with the changes applied. The items may have
+    /// expired.
     public NavigableMap<Key, @Nullable Item> pageAfter(int databases, Key key, int rows) {
         NavigableMap<Key, @Nullable Item> page = stored.pageAfter(databases, key, rows);
         (page.isEmpty() ? changes.tailMap(key, false) : changes.subMap(key, false, page.lastKey(), true))
@@ -172,17 +182,18 @@ public final class Workspace {
                         page.put(changed, item);
                     }
                 });
-        // Deleted rows are stepped over unseen, most of them for the last page.
+        // The storage engine skips deleted rows without reporting them, mostly on the last page. Charge that page
+        // extra.
         spend((long) LISTED_ROW_STEPS * (page.isEmpty() ? LAST_PAGE_ROWS : page.size()));
-        // Values are read with their keys, and may be large.
+        // Check the time after each page, because values are read together with their keys and may be large.
         checkTime();
         return page;
     }
 
-    /// Counts work, and looks at the time after every so many steps. A step is what a simple instruction of Lua
-    /// costs in Redis, about 2.5 ns.
+    /// Accounts for `count` steps of work, and periodically checks the time limit. One step is the cost of a simple
+    /// Lua instruction in Redis, about 2.5 ns.
     ///
-    /// @throws Aborted when the command has run for too long
+    /// @throws Aborted if the command has exceeded its time limit
     public void spend(long count) {
         steps += count;
         if (steps >= checkedSteps + STEPS_PER_CHECK) {
@@ -190,18 +201,18 @@ public final class Workspace {
         }
     }
 
-    /// The steps that were spent so far.
+    /// Returns the number of steps spent so far.
     public long steps() {
         return steps;
     }
 
-    /// See [StoredKeys#checkTime].
+    /// Checks the time limit; see [StoredKeys#checkTime].
     public void checkTime() {
         checkedSteps = steps;
         stored.checkTime();
     }
 
-    /// Replaces what a key holds. An item that has ended already is deleted when somebody looks for it.
+    /// Replaces the item of a key. If the new item has already expired, the next lookup deletes it.
     public void put(Key key, Item item) {
         boolean mustLook = stored.mayHavePages(key)
                 || changes.containsKey(key)
@@ -213,12 +224,12 @@ public final class Workspace {
         write(key, item);
     }
 
-    /// Gives a key that exists another end.
+    /// Changes the expiry time of an existing key.
     public void setEnd(Key key, long end) {
         write(key, Objects.requireNonNull(find(key)).until(end));
     }
 
-    /// Gives a key that exists another name, and replaces what had that one.
+    /// Renames an existing key, and replaces any key that has the new name.
     public void move(Key from, Key to) {
         Item item = Objects.requireNonNull(find(from));
         if (new Pages(this, from).isBeside(new Pages(this, to))) {
@@ -231,7 +242,7 @@ public final class Workspace {
         }
     }
 
-    /// Replaces a key with a copy of `item`, which the key `from` holds.
+    /// Replaces the key `to` with a copy of `item`, which is the item of the key `from`.
     public void putCopy(Key from, Key to, Item item) {
         delete(to);
         put(to, new Pages(this, from).copy(item, new Pages(this, to)));
@@ -239,7 +250,7 @@ public final class Workspace {
 
     /// Deletes a key.
     ///
-    /// @return whether it existed
+    /// @return whether the key existed
     public boolean delete(Key key) {
         Item found = find(key);
         if (found != null) {
@@ -248,7 +259,7 @@ public final class Workspace {
         return found != null;
     }
 
-    /// Whether a row is among the changes.
+    /// Returns whether this workspace has changed a row.
     boolean hasChanged(Key key) {
         return changes.containsKey(key);
     }
@@ -259,24 +270,24 @@ public final class Workspace {
         new Pages(this, key).free(item);
     }
 
-    /// See [StoredKeys#holds].
+    /// Returns whether a command may access a key; see [StoredKeys#holds].
     boolean holds(Key key) {
         return stored.holds(key, surroundings);
     }
 
-    /// See [StoredKeys#beside].
+    /// Returns the key of a hidden row in the same group as `owner`.
     Key beside(Key owner, Key hidden) {
         return stored.beside(owner, hidden);
     }
 
-    /// Adds what another workspace has changed and noted, without reading anything.
+    /// Adds the changes and notices of another workspace, without reading any key.
     public void adopt(Map<Key, @Nullable Item> rows, List<Notice> told) {
         rows.forEach(this::write);
         notices.addAll(told);
         changedBytes += (long) OVERHEAD_BYTES * told.size();
     }
 
-    /// Changes a row and nothing else.
+    /// Writes or deletes a single row. Unlike [#put], this method neither frees pages nor publishes events.
     public void write(Key key, @Nullable Item item) {
         int count = changes.size();
         Item before = changes.put(key, item);
@@ -286,7 +297,7 @@ public final class Workspace {
         requireRoom(0);
     }
 
-    /// Notes a keyspace event, if its class is switched on.
+    /// Records a keyspace event, if its class is enabled.
     public void tell(char kind, String event, Key key) {
         if (surroundings.wantsEvents(kind) && !HiddenKeys.isHidden(key)) {
             note(new Notice.KeyEvent(kind, event, key), key.length());
@@ -303,9 +314,10 @@ public final class Workspace {
         requireRoom(0);
     }
 
-    /// Counts an element that a command keeps in memory, since a collection may be larger than the heap.
+    /// Counts an element that a command keeps in memory against the memory limit. The limit exists because a
+    /// collection may be larger than the heap.
     ///
-    /// @throws Aborted when they are too many
+    /// @throws Aborted if the limit is exceeded
     public void gather(long bytes) {
         spend(GATHER_STEPS);
         gatheredBytes += OVERHEAD_BYTES + bytes;
@@ -314,51 +326,51 @@ public final class Workspace {
         }
     }
 
-    /// An element that was gathered is no longer kept.
+    /// Reverses [#gather] for an element that the command has dropped.
     public void release(long bytes) {
         gatheredBytes -= OVERHEAD_BYTES + bytes;
     }
 
-    /// How much may be changed, and how much may be gathered.
+    /// Returns the limit on the changed bytes, which is also the limit for [#gather].
     long bytesMax() {
         return bytesMax;
     }
 
-    /// How much more may be gathered.
+    /// Returns the number of bytes that [#gather] still accepts.
     public long gatherableBytes() {
         return bytesMax - gatheredBytes;
     }
 
-    /// Checks that the changes leave room for `bytes` more.
+    /// Checks that `bytes` more bytes can be changed without exceeding the limit.
     ///
-    /// @throws Aborted when they do not
+    /// @throws Aborted if the limit would be exceeded
     public void requireRoom(long bytes) {
         if (changedBytes + bytes > bytesMax) {
             throw tooLarge();
         }
     }
 
-    /// See [StoredKeys#isAcrossGroups].
+    /// Returns whether the command is part of a cross-group transaction.
     boolean isAcrossGroups() {
         return stored.isAcrossGroups();
     }
 
-    /// The error for exceeding [#bytesMax].
+    /// Returns the error for exceeding [#bytesMax].
     Aborted tooLarge() {
         if (isAcrossGroups()) {
             return new Aborted(
                     "TOOLARGE",
-                    "a command or transaction whose keys are in several slots may change, or read at once, " + bytesMax
-                            + " bytes; nothing was done. Give the keys the same {tag}");
+                    "a command or transaction whose keys are in several slots may change, or hold in memory,"
+                            + " at most " + bytesMax + " bytes; nothing was done. Give the keys the same {tag}");
         }
         return new Aborted(
                 "TOOLARGE",
                 "in a namespace with protocol = " + stored.protocol()
-                        + " one command or transaction may change, and answer with, " + bytesMax
+                        + " one command or transaction may change or return at most " + bytesMax
                         + " bytes; nothing was done");
     }
 
-    /// See [FlushPermit].
+    /// Permits a flush of these databases; see [FlushPermit].
     void permitFlush(int databases) {
         flushable = databases;
     }
@@ -367,42 +379,45 @@ public final class Workspace {
         return (databases & ~flushable) == 0;
     }
 
-    /// Notes that a command has failed only because keys are spread over groups. One Redis would have executed it, so
-    /// programs do not expect the rest of its transaction to take effect without it.
+    /// Records that a command has failed only because its keys are in different groups, so that [#checkTransaction]
+    /// aborts the whole transaction. A single Redis server would have executed the command, so programs do not
+    /// expect the rest of the transaction to take effect without it.
     public void refuseTransaction(Aborted reason) {
         refusal = reason;
     }
 
-    /// Throws the reason that [#refuseTransaction] was given, if there is one.
+    /// Throws the exception that was passed to [#refuseTransaction], if there is one.
     public void checkTransaction() {
         if (refusal != null) {
             throw refusal;
         }
     }
 
-    /// A blocking command has found nothing. It answers as it does in a transaction, where nobody waits.
+    /// Records that a blocking command has found no data. The command itself returns the same reply as in a
+    /// transaction, where commands never block.
     public void block(Blocked wait) {
         blocked = wait;
     }
 
-    /// What was given to [#block] since the last call; null if nothing was.
+    /// Returns and clears the value that was passed to [#block]. Returns null if no command has blocked since the
+    /// last call.
     public @Nullable Blocked takeBlocked() {
         Blocked taken = blocked;
         blocked = null;
         return taken;
     }
 
-    /// The changed keys with their new items, null for deleted ones.
+    /// Returns the changed keys with their new items. The item of a deleted key is null.
     public SortedMap<Key, @Nullable Item> changes() {
         return Collections.unmodifiableSortedMap(changes);
     }
 
-    /// What subscribers are to be told, in order.
+    /// Returns the messages and keyspace events for subscribers, in order.
     public List<Notice> notices() {
         return Collections.unmodifiableList(notices);
     }
 
-    /// About how many bytes changes and notices take; 0 if there are none.
+    /// Returns the approximate size of the changes and notices in bytes, or 0 if there are none.
     public long changedBytes() {
         return changedBytes;
     }

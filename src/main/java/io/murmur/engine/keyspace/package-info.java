@@ -1,6 +1,7 @@
-/// What a command of the engine works on: the keys, as they are stored and as the commands before it have changed them.
+/// Contains the data model of the engine: the stored keys, the changes that commands make to them, and the B+ tree
+/// that stores collections.
 ///
-/// Entry class: [Workspace]. The commands themselves are in the packages beside this one.
+/// Start at [Workspace]. The commands themselves are in the sibling packages.
 @NullMarked
 package io.murmur.engine.keyspace;
 

@@ -14,7 +14,8 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import java.util.List;
 
-/// Lists at their ends and by rank.
+/// Implements the list commands that access elements at the ends or by index. [ListSearch] implements those that
+/// search by value.
 public final class ListCommands {
     private static final Popping POPPING = new Popping(CollectionType.LIST, "LEFT", "RIGHT");
 
@@ -118,7 +119,7 @@ public final class ListCommands {
         return Reply.bulk(value);
     }
 
-    /// The rank that argument 2 names; negative if the list has no such element.
+    /// Converts the index in argument 2 to a rank. The result is negative if the list has no such element.
     private static long rankIn(Elements list, Invocation call) {
         long index = call.request().number(2);
         return index >= list.size() ? -1 : index < 0 ? list.size() + index : index;

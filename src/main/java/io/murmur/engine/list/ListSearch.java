@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// Commands that look for a value in a list, element by element.
+/// Implements `LINSERT`, `LREM` and `LPOS`, which scan a list for a value.
 final class ListSearch {
     private ListSearch() {}
 
@@ -24,10 +24,10 @@ final class ListSearch {
         commands.put("LPOS", ListSearch::positions);
     }
 
-    /// The ranks at which argument `index` stands, in the order in which they were found.
+    /// Returns the ranks of the elements that equal argument `index`, in the order in which they were found.
     ///
-    /// @param looks at how many elements; 0 for all
-    /// @param count how many are wanted; 0 or less for all
+    /// @param looks the maximum number of elements to examine, or 0 for no limit
+    /// @param count the maximum number of results; 0 or less for no limit
     private static List<Long> find(
             Invocation call, Elements list, int index, boolean isBackward, long looks, long count) {
         List<Long> found = new ArrayList<>();
@@ -70,7 +70,7 @@ final class ListSearch {
         return Reply.number(found.size());
     }
 
-    /// `LPOS key value [RANK rank] [COUNT count] [MAXLEN length]`.
+    /// Executes `LPOS key value [RANK rank] [COUNT count] [MAXLEN length]`.
     private static Reply positions(Invocation call) {
         Request request = call.request();
         long rank = 1;

@@ -1,4 +1,4 @@
-/// Lists: elements without names, placed by rank. Entry: [ListCommands].
+/// Implements the list commands. List elements have no names, and are addressed by rank. Start at [ListCommands].
 @NullMarked
 package io.murmur.engine.list;
 

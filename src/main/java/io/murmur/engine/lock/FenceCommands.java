@@ -15,14 +15,16 @@ import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
 
-/// `KV.FENCE` and `KV.UNFENCE`. The fence of a key is the highest token with which a command has used it. It outlives
-/// the key, or a stale writer could create a deleted key again.
+/// Implements `KV.FENCE` and `KV.UNFENCE`.
+///
+/// The fence of a key is the highest fencing token with which a command has accessed the key. The fence remains when
+/// the key is deleted. Otherwise a stale writer could create the key again.
 record FenceCommands(CommandTable table, Engine engine, Safeguards safeguards) {
 
     private static final int SHOWN_BYTES = 64;
 
-    /// `KV.FENCE token command [argument...]`. A read raises the fence too, so that an earlier holder of the lock
-    /// cannot change what the new holder has read.
+    /// Executes `KV.FENCE token command [argument...]`. A read also raises the fence, so that an earlier holder of
+    /// the lock cannot change data that the new holder has read.
     Reply fence(Invocation call) {
         long token = Tokens.at(call, 1);
         Request fenced = call.request().from(LockCommands.FENCED_COMMAND_AT);
@@ -42,7 +44,7 @@ record FenceCommands(CommandTable table, Engine engine, Safeguards safeguards) {
         }
         long changedBefore = keys.changedBytes();
         Reply reply = engine.run(fenced, keys, call.client());
-        // A script may fail after it has written.
+        // Also raise the fences after an error if something was written, because a script can fail after a write.
         if (!(reply instanceof Reply.Failure) || keys.changedBytes() != changedBefore) {
             lower.forEach(fence -> Tokens.write(keys, fence, token));
         }
@@ -63,7 +65,7 @@ record FenceCommands(CommandTable table, Engine engine, Safeguards safeguards) {
         return places;
     }
 
-    /// `KV.UNFENCE key`: returns the token of the fence that it has removed, or 0.
+    /// Executes `KV.UNFENCE key`. Replies with the token of the removed fence, or with 0 if the key had none.
     static Reply unfence(Invocation call) {
         Key fence = HiddenKeys.fence(call.key(1));
         long seen = Tokens.read(call.keys(), fence);

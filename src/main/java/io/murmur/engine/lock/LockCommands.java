@@ -16,10 +16,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// `KV.LOCK`, `KV.RENEW` and `KV.UNLOCK`, and the registration of [FenceCommands]. The value of a lock is its token in
-/// decimal digits, a colon and its owner. Any other string counts as a lock that another client holds.
+/// Implements `KV.LOCK`, `KV.RENEW` and `KV.UNLOCK`, and registers the [FenceCommands].
 ///
-/// @param table tells where the keys of a fenced command are
+/// A lock is a string that consists of its token in decimal digits, a colon and its owner. Any other string counts as
+/// a lock that another client holds.
+///
+/// @param table the command table, which locates the keys of a fenced command
 public record LockCommands(CommandTable table, Safeguards safeguards) implements Engine.Extension {
 
     public static final String FENCE = "KV.FENCE";
@@ -27,11 +29,12 @@ public record LockCommands(CommandTable table, Safeguards safeguards) implements
     /// The position of the command that [#FENCE] wraps.
     public static final int FENCED_COMMAND_AT = 2;
 
-    /// `KV.TOKEN token` raises the last token of a group to at least this one. A Raft group returns the result, so with
-    /// 0 it only reads. Nodes send it for backups and restores; clients cannot.
+    /// The internal command `KV.TOKEN token`, which raises the last token of a group to at least `token`. A Raft
+    /// group replies with the resulting token, so `KV.TOKEN 0` only reads it. Nodes send this command for backups
+    /// and restores. Clients cannot send it.
     public static final String RAISE_TOKEN = "KV.TOKEN";
 
-    /// The highest token. Lua, JavaScript and JSON parsers represent every token exactly.
+    /// The highest token. Lua, JavaScript and JSON parsers represent all integers up to this value exactly.
     public static final long TOKEN_MAX = (1L << 53) - 1;
 
     public static final List<String> NAMES = List.of("KV.LOCK", "KV.RENEW", "KV.UNLOCK", FENCE, "KV.UNFENCE");
@@ -43,7 +46,9 @@ public record LockCommands(CommandTable table, Safeguards safeguards) implements
     private static final Reply ONE = Reply.number(1);
     private static final int TOKEN_DIGITS_MAX = 16;
 
-    /// @param token 0 if the string is no lock
+    /// The parsed value of a lock.
+    ///
+    /// @param token the fencing token, or 0 if the string does not have the format of a lock
     private record Held(long token, String owner) {}
 
     @Override
@@ -60,7 +65,8 @@ public record LockCommands(CommandTable table, Safeguards safeguards) implements
                 call -> Reply.number(Tokens.raise(call.keys(), call.request().number(1))));
     }
 
-    /// `KV.LOCK key owner milliseconds`. The owner of the lock gets its token again, so that a retry is safe.
+    /// Executes `KV.LOCK key owner milliseconds`. If the owner already holds the lock, it receives the same token
+    /// again, so a retry is safe.
     private Reply lock(Invocation call) {
         Key key = call.key(1);
         String owner = new String(call.request().at(2), StandardCharsets.ISO_8859_1);
@@ -80,7 +86,7 @@ public record LockCommands(CommandTable table, Safeguards safeguards) implements
         return Reply.number(held.token());
     }
 
-    /// `KV.RENEW key token milliseconds`.
+    /// Executes `KV.RENEW key token milliseconds`.
     private static Reply renew(Invocation call) {
         long end = Expiry.PX.endOfValueAt(call, 3);
         if (!isHeld(call)) {
@@ -90,19 +96,19 @@ public record LockCommands(CommandTable table, Safeguards safeguards) implements
         return ONE;
     }
 
-    /// `KV.UNLOCK key token`.
+    /// Executes `KV.UNLOCK key token`.
     private static Reply unlock(Invocation call) {
         return isHeld(call) && call.delete(call.key(1)) ? ONE : Replies.ZERO;
     }
 
-    /// Whether the lock of the first argument has the token of the second.
+    /// Returns whether the lock named in argument 1 has the token in argument 2.
     private static boolean isHeld(Invocation call) {
         long token = Tokens.at(call, 2);
         Held held = lockAt(call, call.key(1));
         return held != null && held.token() == token;
     }
 
-    /// Null if the key does not exist.
+    /// Reads the lock that is stored in a key. Returns null if the key does not exist.
     private static @Nullable Held lockAt(Invocation call, Key key) {
         Value value = call.text(key);
         if (value == null) {

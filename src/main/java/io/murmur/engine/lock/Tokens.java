@@ -16,15 +16,16 @@ final class Tokens {
 
     private static final long PER_MILLI = 1_000;
 
-    /// A clock that is centuries ahead leaves room for a trillion more tokens.
+    /// The highest time that is used for tokens. Even if a clock is centuries ahead, a trillion more tokens remain
+    /// available.
     private static final long MILLIS_MAX = (MAX - (1L << 40)) / PER_MILLI;
 
     private static final String NO_TOKEN = "a fencing token is an integer from 1 to " + MAX;
 
     private Tokens() {}
 
-    /// A new token. The counter makes it exceed all earlier ones, whatever the clocks say. The time matters only when
-    /// the counter was lost.
+    /// Issues a new token. The stored counter guarantees that it exceeds all earlier tokens, regardless of the
+    /// clocks. The token is also derived from the time, which matters only if the counter was lost.
     static long issue(Workspace keys, Safeguards safeguards) {
         long last = safeguards.has(Safeguard.TOKEN_EXCEEDS_LAST) ? read(keys, HiddenKeys.LAST_TOKEN) : 0;
         long millis = safeguards.has(Safeguard.TOKEN_FOLLOWS_TIME) ? Math.min(keys.wallMillis(), MILLIS_MAX) : 0;
@@ -36,7 +37,7 @@ final class Tokens {
         return token;
     }
 
-    /// Makes all later tokens exceed this one. Returns the last token, which never falls.
+    /// Ensures that all later tokens exceed `token`. Returns the last token, which never decreases.
     static long raise(Workspace keys, long token) {
         long last = read(keys, HiddenKeys.LAST_TOKEN);
         if (token > last) {
@@ -45,7 +46,7 @@ final class Tokens {
         return Math.max(last, token);
     }
 
-    /// The token at argument `index`.
+    /// Parses the token in argument `index`.
     static long at(Invocation call, int index) {
         long token = call.atLeast(1, index, NO_TOKEN);
         if (token > MAX) {
@@ -54,7 +55,7 @@ final class Tokens {
         return token;
     }
 
-    /// The token in a hidden row; 0 if there is none.
+    /// Returns the token in a hidden row, or 0 if the row does not exist.
     static long read(Workspace keys, Key row) {
         return Pages.numberIn(keys.find(row));
     }

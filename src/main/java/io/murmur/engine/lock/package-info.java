@@ -1,8 +1,11 @@
-/// Locks with fencing tokens (Kleppmann, "How to do distributed locking"), for any protocol that orders commands.
+/// Implements locks with fencing tokens (Kleppmann, "How to do distributed locking"), for any protocol that orders
+/// commands. Start at [io.murmur.engine.lock.LockCommands].
 ///
-/// A lock is a visible string with an expiry time. The last token of a group and the fence of each key are hidden rows.
-/// Invariants: a new token exceeds all earlier ones of its group, and a fence never falls unless an operator removes
-/// it. [io.murmur.engine.lock.LockCommands] is the entry.
+/// A lock is an ordinary string key with an expiry time. The last token of a group and the fence of each key are
+/// stored in hidden rows. Two invariants hold:
+///
+/// - A new token exceeds all earlier tokens of its group.
+/// - A fence never decreases, unless an operator removes it.
 @NullMarked
 package io.murmur.engine.lock;
 

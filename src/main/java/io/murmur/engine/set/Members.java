@@ -13,9 +13,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 
-/// The members of a set: [hashed names][HashedNames] without values.
+/// A view of the members of one set. Each member is stored as an element with a [hashed name][HashedNames] and an
+/// empty value.
 public record Members(Elements elements) {
-    /// Redis shows so many whole numbers in their order, and some programs rely on it.
+    /// Up to this size, a set of integers is returned in numeric order. Redis does the same, and some programs rely
+    /// on it.
     private static final int SORTED_MAX = 512;
 
     public static Members of(Workspace keys, Key key) {
@@ -28,7 +30,7 @@ public record Members(Elements elements) {
 
     /// Adds a member.
     ///
-    /// @return whether it is new
+    /// @return whether the member is new
     public boolean add(byte[] member) {
         boolean isNew = !has(member);
         if (isNew) {
@@ -59,9 +61,9 @@ public record Members(Elements elements) {
         return new String(member, StandardCharsets.ISO_8859_1);
     }
 
-    /// Whether a text is a number of 64 bits, as Redis writes it.
+    /// Returns whether a text is a 64-bit integer in the canonical form that Redis writes.
     public static boolean isWhole(byte[] text) {
-        // Most texts fail here, which is cheaper than an exception.
+        // This check rejects most texts, and is cheaper than an exception.
         if (text.length == 0 || text[0] > '9') {
             return false;
         }

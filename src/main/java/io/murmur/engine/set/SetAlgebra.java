@@ -16,7 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
 
-/// Unions, intersections and differences of sets.
+/// Implements the union, intersection and difference of sets, including the `STORE` variants and `SINTERCARD`.
 enum SetAlgebra {
     SUNION,
     SINTER,
@@ -42,7 +42,7 @@ enum SetAlgebra {
         return Reply.number(target.size());
     }
 
-    /// `SINTERCARD numkeys key... [LIMIT limit]`.
+    /// Executes `SINTERCARD numkeys key... [LIMIT limit]`.
     private static Reply count(Invocation call) {
         Request request = call.request();
         long keys = call.atLeast(1, 1, "numkeys should be greater than 0");
@@ -60,7 +60,9 @@ enum SetAlgebra {
         return Reply.number(SINTER.result(call, 2, end, limit).size());
     }
 
-    /// @param limit how many are enough; 0 for all
+    /// Applies this operation to the keys in the arguments from `from` (inclusive) to `to` (exclusive).
+    ///
+    /// @param limit the number of results after which to stop, or 0 for no limit
     private List<Element> result(Invocation call, int from, int to, long limit) {
         List<Elements> sets = new ArrayList<>();
         for (Key key : call.keysAt(from, to)) {

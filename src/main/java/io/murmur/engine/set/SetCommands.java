@@ -11,7 +11,7 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import java.util.List;
 
-/// The commands of single sets.
+/// Implements the basic set commands. [SetAlgebra] implements the commands that combine sets.
 public final class SetCommands {
     private SetCommands() {}
 

@@ -1,4 +1,4 @@
-/// Sets. Entry: [SetCommands]; [Members] is how they are stored.
+/// Implements the set commands. Start at [SetCommands]. [Members] defines how a set is stored.
 @NullMarked
 package io.murmur.engine.set;
 

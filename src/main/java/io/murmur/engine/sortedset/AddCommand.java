@@ -12,7 +12,7 @@ import java.util.EnumSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// `ZADD key [NX | XX] [GT | LT] [CH] [INCR] score member...`, and `ZINCRBY`.
+/// Parses and executes one `ZADD key [NX | XX] [GT | LT] [CH] [INCR] score member...` or `ZINCRBY`.
 public final class AddCommand {
     private enum Option {
         NX,

@@ -25,7 +25,8 @@ import java.util.TreeMap;
 import java.util.function.DoubleBinaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// One union, intersection or difference of sorted sets. A plain set counts as one whose scores are 1.
+/// Parses and executes one union, intersection or difference of sorted sets. A plain set is treated as a sorted set
+/// in which all scores are 1.
 final class Combination {
     private enum Operation {
         ZUNION,
@@ -85,7 +86,8 @@ final class Combination {
         readSources(keysAt);
         readOptions(call.request(), keysAt + sources.size());
         if (operation != Operation.ZDIFF) {
-            // The smallest is walked, and sums are rounded in the same order as in Redis.
+            // Sort by size, so that an intersection scans the smallest set, and sums are rounded in the same order as
+            // in Redis.
             sources.sort(Comparator.comparingLong(Source::size));
         }
         for (Source source : operation == Operation.ZUNION ? sources : sources.subList(0, 1)) {

@@ -8,16 +8,18 @@ import java.util.Arrays;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
-/// The three ways to name a range of a sorted set.
+/// The three ways to specify a range of a sorted set.
 enum RangeBy {
     RANK,
     SCORE,
-    /// By the members themselves, whose order must be that of their ranks.
+    /// A lexicographic range of members. It requires that the members are in lexicographic order when sorted by
+    /// rank.
     LEX;
 
-    /// Parses the two ends from argument `at` on. Errors in them come before that of a wrong type.
+    /// Parses the two bounds that start at argument `at`, and returns a function that resolves them for a set.
+    /// Parsing is a separate step, because an invalid bound must be reported before a wrong key type.
     ///
-    /// @param isReversed whether the greater end is the first
+    /// @param isReversed whether the upper bound comes first
     Function<Ranking, Ranks> parse(Request request, int at, boolean isReversed) {
         if (this == RANK) {
             long first = request.number(at);
@@ -48,7 +50,7 @@ enum RangeBy {
         } else if (mark != '(' && mark != '[') {
             throw new CommandError("min or max not valid string range item");
         }
-        // A zero behind a member makes the next greater one.
+        // Appending a zero byte gives the smallest member that is greater than this one.
         byte[] member = Arrays.copyOfRange(end, 1, end.length + ((mark == '(') != isUpper ? 1 : 0));
         return set -> set.countBefore(member);
     }

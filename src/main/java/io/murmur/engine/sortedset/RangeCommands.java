@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Shows, stores, counts and removes ranges of sorted sets. An object has the options of one command.
+/// Implements the commands that read, store, count and remove ranges of sorted sets. An instance holds the options of
+/// one command.
 final class RangeCommands {
     private @Nullable RangeBy by;
     private boolean isReversed;
@@ -19,7 +20,7 @@ final class RangeCommands {
     private long offset;
     private long limit = -1;
 
-    /// @param by null if options say how, and in which direction
+    /// @param by the kind of range, or null if the options of the command select the kind and the direction
     private RangeCommands(@Nullable RangeBy by, boolean isReversed) {
         this.by = by;
         this.isReversed = isReversed;

@@ -15,18 +15,21 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The members of a sorted set. Each is two elements. In the first half they are named by score and member, so their
-/// ranks are those of the set. In the second half they have [hashed names][HashedNames], and the score as the value.
+/// A view of the members of one sorted set. Each member is stored as two [Elements]:
+///
+/// - In the first half of the collection, the name is the score followed by the member. The rank of this element is
+///   therefore the rank of the member.
+/// - In the second half, the name is the [hashed member][HashedNames], and the value is the score.
 public record Ranking(Elements elements) {
     private static final byte[] NOTHING = {};
-    /// About how much two leaves hold.
+    /// The approximate number of bytes that two leaves hold.
     private static final int TWO_LEAVES_BYTES = 700;
 
     public static Ranking of(Workspace keys, Key key) {
         return new Ranking(Elements.of(keys, key, CollectionType.SORTED_SET));
     }
 
-    /// Replaces whatever a key holds by these members, and answers with their number.
+    /// Replaces the value of a key with a sorted set of these members, and replies with their number.
     public static Reply store(Workspace keys, Key key, List<Scored> members, String event) {
         Ranking target = new Ranking(Elements.replacing(keys, key, CollectionType.SORTED_SET));
         members.forEach(one -> target.put(one.member().bytes(), one.score()));
@@ -38,16 +41,16 @@ public record Ranking(Elements elements) {
         return elements.size() / 2;
     }
 
-    /// The score of a member; null if it is none.
+    /// Returns the score of a member, or null if the member does not exist.
     public @Nullable Double scoreOf(byte[] member) {
         byte[] stored = elements.get(HashedNames.of(member));
         return stored == null ? null : readScore(new BytesReader(stored));
     }
 
-    /// Adds a member, or gives it another score.
+    /// Adds a member, or changes its score.
     public void put(byte[] member, double score) {
         Double before = scoreOf(member);
-        // This leaf was just read.
+        // Update the hashed element first, because the lookup above has just cached its leaf.
         elements.put(
                 HashedNames.of(member),
                 new BytesWriter(Long.BYTES).i64(bitsOf(score)).toByteArray());
@@ -79,7 +82,8 @@ public record Ranking(Elements elements) {
         }
     }
 
-    /// Whether a range has members in so many leaves of the second half that reading all of those costs less.
+    /// Returns whether the members of a range are spread over most leaves of the second half. Scanning all those
+    /// leaves is then cheaper than a lookup per member.
     private boolean isInMostLeaves(Ranks ranks) {
         return ranks.count() > 1
                 && ranks.count()
@@ -90,19 +94,20 @@ public record Ranking(Elements elements) {
                         > size();
     }
 
-    /// Whether the member of an element of the second half stands between two names of the first half, inclusive.
+    /// Returns whether the member of an element of the second half lies between two names of the first half,
+    /// inclusive.
     private static boolean isBetween(Element hashed, byte[] first, byte[] last) {
         byte[] name = nameOf(new BytesReader(hashed.value()).i64(), HashedNames.memberOf(hashed));
         return Arrays.compareUnsigned(first, name) <= 0 && Arrays.compareUnsigned(name, last) <= 0;
     }
 
-    /// How many stand before a member with this score.
+    /// Returns the number of members that sort before `member` with this score.
     long rankOf(double score, byte[] member) {
         return elements.rankOf(nameOf(bitsOf(score), member));
     }
 
-    /// How many members are smaller than `member`, provided that members rise with their ranks. They do if all have
-    /// one score.
+    /// Returns the number of members that are lexicographically smaller than `member`. This requires that the rank
+    /// order is also the lexicographic order, which is true if all members have the same score.
     long countBefore(byte[] member) {
         if (size() == 0) {
             return 0;
@@ -124,7 +129,7 @@ public record Ranking(Elements elements) {
         return from;
     }
 
-    /// How many have a smaller score, or with `orEqual` no greater one.
+    /// Returns the number of members with a lower score. With `orEqual`, members with an equal score also count.
     public long countBelow(double score, boolean orEqual) {
         return elements.rankOf(nameOf(bitsOf(score) + (orEqual ? 1 : 0), NOTHING));
     }
@@ -135,7 +140,7 @@ public record Ranking(Elements elements) {
                 .toList();
     }
 
-    /// The member in an element of either half.
+    /// Decodes the member and the score from an element of either half.
     public static Scored scored(Element element) {
         if (element.value().length > 0) {
             return new Scored(
@@ -154,7 +159,8 @@ public record Ranking(Elements elements) {
                 .toByteArray();
     }
 
-    /// Bits whose unsigned order is that of the scores. There is only one zero.
+    /// Encodes a score so that the unsigned order of the bits matches the numeric order. Negative zero is encoded
+    /// as zero.
     private static long bitsOf(double score) {
         long bits = Double.doubleToLongBits(score + 0.0);
         return bits < 0 ? ~bits : bits | Long.MIN_VALUE;

@@ -13,7 +13,7 @@ public record Scored(Value member, double score) {
     public static final Comparator<Scored> ORDER =
             Comparator.comparingDouble(Scored::score).thenComparing(Scored::member);
 
-    /// Members, each followed by its score if that is wanted.
+    /// Converts members to a flat list of replies. With `withScores`, each member is followed by its score.
     static List<Reply> flat(List<Scored> members, boolean withScores) {
         List<Reply> shown = new ArrayList<>();
         for (Scored one : members) {

@@ -17,7 +17,7 @@ import io.murmur.resp.Request;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Single members of sorted sets, and their ends.
+/// Registers the sorted set commands, and implements those that access single members or pop from the ends.
 public final class SortedSetCommands {
     private static final Popping POPPING = new Popping(CollectionType.SORTED_SET, "MIN", "MAX");
 
@@ -81,7 +81,7 @@ public final class SortedSetCommands {
         return withScore ? Reply.listing(shown, new Reply.Real(score)) : shown;
     }
 
-    /// Members that are taken, each followed by its score.
+    /// Pops members, and returns a list in which each member is followed by its score.
     private static List<Reply> take(Elements elements, boolean isLowest, long count) {
         Ranking set = new Ranking(elements);
         Ranks ranks = Ranks.atEnd(isLowest, count, set.size());
@@ -128,7 +128,7 @@ public final class SortedSetCommands {
                 : Answers.oneOrAll(call, Scored.flat(drawn, false));
     }
 
-    /// `ZSCAN` shows scores as strings in RESP3, too.
+    /// Converts one page of `ZSCAN` to replies. `ZSCAN` returns scores as strings, even in RESP3.
     private static List<Reply> page(List<Element> elements) {
         return elements.stream()
                 .map(Ranking::scored)

@@ -1,4 +1,4 @@
-/// Sorted sets. Entry: [SortedSetCommands]; [Ranking] is how they are stored.
+/// Implements the sorted set commands. Start at [SortedSetCommands]. [Ranking] defines how a sorted set is stored.
 @NullMarked
 package io.murmur.engine.sortedset;
 

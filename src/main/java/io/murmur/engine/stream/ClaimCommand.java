@@ -8,13 +8,14 @@ import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
 
-/// One `XCLAIM` or `XAUTOCLAIM`: gives pending entries to a consumer, and forgets those that were deleted.
+/// Parses and executes one `XCLAIM` or `XAUTOCLAIM`. These commands transfer pending entries to a consumer, and drop
+/// pending entries that were deleted from the stream.
 final class ClaimCommand {
     private static final int IDS_AT = 5;
     private static final int COUNT_DEFAULT = 100;
     private static final long COUNT_MAX = Long.MAX_VALUE / EntryId.BYTES;
 
-    /// `XAUTOCLAIM` looks at so many pending entries for each one that is wanted.
+    /// The maximum number of pending entries that `XAUTOCLAIM` examines per requested entry.
     private static final int LOOKS_PER_ENTRY = 10;
 
     private final Invocation call;
@@ -36,7 +37,7 @@ final class ClaimCommand {
         this.deliveredMillis = nowMillis;
     }
 
-    /// `XCLAIM key group consumer idle id... [option...]`.
+    /// Executes `XCLAIM key group consumer idle id... [option...]`.
     Reply claimNamed() {
         Group group = Group.at(call, 1, 2, "");
         idleMillisMin = request.number(4, "Invalid min-idle-time argument for XCLAIM");
@@ -56,7 +57,7 @@ final class ClaimCommand {
         return new Reply.Listing(claimed);
     }
 
-    /// Returns the id of the option `LASTID`.
+    /// Parses the options of `XCLAIM`, and returns the id given with `LASTID`, or 0-0.
     private EntryId takeOptions(int from) {
         EntryId lastId = EntryId.MIN;
         for (int at = from; at < request.size(); at++) {
@@ -76,12 +77,12 @@ final class ClaimCommand {
                 throw new CommandError("Unrecognized XCLAIM option '" + request.text(at) + "'");
             }
         }
-        // The client's clock may differ, so an impossible time is no error.
+        // The client's clock may differ from ours, so an impossible time is replaced instead of rejected.
         deliveredMillis = deliveredMillis < 0 ? nowMillis : Math.min(deliveredMillis, nowMillis);
         return lastId;
     }
 
-    /// `XAUTOCLAIM key group consumer idle start [COUNT count] [JUSTID]`.
+    /// Executes `XAUTOCLAIM key group consumer idle start [COUNT count] [JUSTID]`.
     Reply claimIdle() {
         idleMillisMin = request.number(4, "Invalid min-idle-time argument for XAUTOCLAIM");
         EntryId start = EntryId.startAt(request, IDS_AT);

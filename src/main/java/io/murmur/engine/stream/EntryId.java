@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The id of an entry. Both numbers are unsigned.
+/// The id of a stream entry. Both numbers are unsigned.
 record EntryId(long millis, long sequence) {
     static final int BYTES = 2 * Long.BYTES;
     static final EntryId MIN = new EntryId(0, 0);
@@ -19,24 +19,25 @@ record EntryId(long millis, long sequence) {
 
     private static final int TEXT_BYTES_MAX = 127;
 
-    /// The id at argument `index`. Its sequence number is 0 if it has none.
+    /// Parses the id in argument `index`. A missing sequence number defaults to 0.
     static EntryId at(Request request, int index) {
         return parse(textAt(request, index), 0);
     }
 
-    /// The same; null if the argument is no id.
+    /// Parses an id like [#at], but returns null if the argument is not an id.
     static @Nullable EntryId orNullAt(Request request, int index) {
         return parseOrNull(textAt(request, index), 0);
     }
 
-    /// The ids from argument `from` to the last one.
+    /// Parses all arguments from `from` onwards as ids.
     static List<EntryId> allFrom(Request request, int from) {
         return IntStream.range(from, request.size())
                 .mapToObj(index -> at(request, index))
                 .toList();
     }
 
-    /// The first id of a range: `-`, `+`, an id, or `(` and the id before it.
+    /// Parses the start of a range, and returns the first id in the range. The argument is `-`, `+`, an id, or `(`
+    /// followed by an id to exclude.
     static EntryId startAt(Request request, int index) {
         String text = textAt(request, index);
         if (!text.startsWith("(")) {
@@ -49,7 +50,7 @@ record EntryId(long millis, long sequence) {
         return before.next();
     }
 
-    /// The last id of a range.
+    /// Parses the end of a range, and returns the last id in the range.
     static EntryId endAt(Request request, int index) {
         String text = textAt(request, index);
         if (!text.startsWith("(")) {
@@ -62,7 +63,7 @@ record EntryId(long millis, long sequence) {
         return new EntryId(behind.millis - (behind.sequence == 0 ? 1 : 0), behind.sequence - 1);
     }
 
-    /// Enough of an argument to see whether it is an id.
+    /// Returns an argument as text, truncated to a length that is enough to decide whether it is an id.
     static String textAt(Request request, int index) {
         return new String(
                 request.at(index),
@@ -71,7 +72,7 @@ record EntryId(long millis, long sequence) {
                 StandardCharsets.US_ASCII);
     }
 
-    /// An id, `-` or `+`.
+    /// Parses an id, `-` or `+`.
     static EntryId parseBound(String text, long sequenceIfNone) {
         return text.equals("-") ? MIN : text.equals("+") ? MAX : parse(text, sequenceIfNone);
     }
@@ -104,12 +105,12 @@ record EntryId(long millis, long sequence) {
         return new EntryId(in.i64(), in.i64());
     }
 
-    /// The id with which the name of an element ends.
+    /// Decodes the id at the end of an element's name.
     static EntryId of(Element element) {
         return readFrom(new BytesReader(element.name(), element.name().length - BYTES, BYTES));
     }
 
-    /// Bytes in the order of the ids.
+    /// Encodes this id so that the bytes sort in the same order as the ids.
     byte[] bytes() {
         return new BytesWriter(BYTES).i64(millis).i64(sequence).toByteArray();
     }

@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// A consumer group while a command works on it. Mutable.
+/// A mutable view of one consumer group of a stream.
 final class Group {
-    /// The active time of a consumer that has not got an entry yet.
+    /// The active time of a consumer that has not received an entry yet.
     static final long NEVER_ACTIVE = -1;
 
     /// A consumer of the group.
     ///
-    /// @param seenMillis when it last tried to read or claim
-    /// @param activeMillis when an entry last became pending for it, or [#NEVER_ACTIVE]
+    /// @param seenMillis the time at which the consumer last tried to read or claim
+    /// @param activeMillis the time at which an entry last became pending for the consumer, or [#NEVER_ACTIVE]
     record Reader(long number, Value name, long seenMillis, long activeMillis) {}
 
     /// An entry that was delivered and not acknowledged.
@@ -62,9 +62,9 @@ final class Group {
         return stored == null ? null : read(stream, name, stored);
     }
 
-    /// The group that two arguments name.
+    /// Opens the group whose key and name are in the given arguments.
     ///
-    /// @param context the end of the error if there is none
+    /// @param context the text to append to the error message if the group does not exist
     static Group at(Invocation call, int keyAt, int nameAt, String context) {
         Request request = call.request();
         Group group = find(StoredStream.at(call, keyAt), request.at(nameAt));
@@ -77,7 +77,7 @@ final class Group {
         return group;
     }
 
-    /// That of `COMMAND SUBCOMMAND key group`.
+    /// Opens the group that a request of the form `COMMAND SUBCOMMAND key group` names.
     static Group ofSubcommand(StoredStream stream, Request request) {
         Group group = find(stream, request.at(3));
         if (group == null) {
@@ -102,12 +102,12 @@ final class Group {
         return group;
     }
 
-    /// Entries behind this one are new to the group.
+    /// Returns the last delivered id. Entries after it are new to the group.
     EntryId lastId() {
         return lastId;
     }
 
-    /// See [ReadCount].
+    /// Returns the number of entries that the group has read; see [ReadCount].
     long entriesRead() {
         return entriesRead;
     }
@@ -148,11 +148,11 @@ final class Group {
         BytesReader in = new BytesReader(stored);
         long number = in.varint();
         long seenMillis = in.i64();
-        // Earlier versions store no active time, and ignore it when they read.
+        // Earlier versions do not store the active time, and ignore it when they read a consumer.
         return new Reader(number, Value.ofOwned(name), seenMillis, in.isAtEnd() ? seenMillis : in.i64());
     }
 
-    /// Notes when a consumer was seen, and adds it if it is new.
+    /// Updates the time at which a consumer was last seen. Creates the consumer if it does not exist.
     Reader see(byte[] readerName, long millis) {
         Reader known = reader(readerName);
         hasNewConsumer |= known == null;
@@ -162,7 +162,7 @@ final class Group {
                         : new Reader(known.number(), known.name(), millis, known.activeMillis()));
     }
 
-    /// Notes when a consumer got an entry.
+    /// Updates the time at which a consumer last received an entry.
     void activate(Reader reader, long millis) {
         store(new Reader(reader.number(), reader.name(), reader.seenMillis(), millis));
     }
@@ -179,7 +179,7 @@ final class Group {
         return reader;
     }
 
-    /// Removes a consumer with its pending entries, and returns how many those were.
+    /// Removes a consumer and its pending entries, and returns the number of those entries.
     long remove(Reader reader) {
         List<Element> owned = pendingOf(reader.number()).all();
         owned.forEach(one -> pending.remove(EntryId.of(one).bytes()));
@@ -192,14 +192,14 @@ final class Group {
         return new Section(stream.elements, Section.PENDING_BY_CONSUMER, number, readerNumber);
     }
 
-    /// Null if the entry is not pending.
+    /// Returns the delivery of an entry, or null if the entry is not pending.
     @Nullable
     Delivery delivery(EntryId id) {
         byte[] stored = pending.get(id.bytes());
         return stored == null ? null : deliveryOf(id, stored);
     }
 
-    /// That of an element of [#pending] or [#pendingOf].
+    /// Returns the delivery for an element of [#pending] or [#pendingOf].
     Delivery deliveryOf(Element element) {
         EntryId id = EntryId.of(element);
         return element.value().length == 0 ? Objects.requireNonNull(delivery(id)) : deliveryOf(id, element.value());
@@ -210,7 +210,7 @@ final class Group {
         return new Delivery(id, in.varint(), Value.ofOwned(in.bytes()), in.i64(), in.varint());
     }
 
-    /// Makes an entry pending for a consumer, and for no other one.
+    /// Makes an entry pending for a consumer, and removes it from its previous consumer.
     void deliver(EntryId id, Reader to, long atMillis, long count) {
         Delivery before = delivery(id);
         if (before != null) {
@@ -228,7 +228,7 @@ final class Group {
         isChanged = true;
     }
 
-    /// Returns whether the entry was pending.
+    /// Removes an entry from the pending entries, and returns whether it was pending.
     boolean acknowledge(EntryId id) {
         Delivery before = delivery(id);
         if (before != null) {
@@ -239,7 +239,7 @@ final class Group {
         return before != null;
     }
 
-    /// Saves the stream after reading, claiming or acknowledging, if that has changed anything.
+    /// Saves the stream if a read, claim or acknowledgement has changed the group.
     void save() {
         if (hasNewConsumer) {
             stream.save("xgroup-createconsumer");

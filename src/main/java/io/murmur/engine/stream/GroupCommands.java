@@ -6,7 +6,7 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 
-/// The subcommands of `XGROUP`.
+/// Implements the subcommands of `XGROUP`, which manage consumer groups and their consumers.
 final class GroupCommands {
     private static final int ID_AT = 4;
     private static final int OPTIONS_AT = 5;

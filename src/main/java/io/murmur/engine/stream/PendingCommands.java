@@ -7,7 +7,7 @@ import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
 
-/// `XACK` and `XPENDING`.
+/// Implements `XACK` and `XPENDING`, which acknowledge and list the pending entries of a consumer group.
 final class PendingCommands {
     private static final int ARGUMENTS_MAX = 9;
 

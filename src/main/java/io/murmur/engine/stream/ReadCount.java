@@ -3,9 +3,10 @@ package io.murmur.engine.stream;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 
-/// Tells how many of all entries that were ever added a group has passed. Deleted entries can make that unknown.
+/// Computes the `entries-read` counter and the lag of a consumer group. The counter says how many of all entries ever
+/// added to the stream the group has passed. Deleted entries can make it unknown.
 ///
-/// @param firstId of the oldest entry that is left
+/// @param firstId the id of the oldest remaining entry
 record ReadCount(StoredStream stream, long length, EntryId firstId) {
     static final long UNKNOWN = -1;
 
@@ -13,12 +14,13 @@ record ReadCount(StoredStream stream, long length, EntryId firstId) {
         return new ReadCount(stream, stream.entries.size(), stream.entries.idAtEnd(true));
     }
 
-    /// The count of a group that had `before` at the id `last`, and now gets the entry `id`.
+    /// Returns the counter after the group reads the entry `id`. Its previous counter was `before`, at the id
+    /// `last`.
     long afterReading(EntryId id, EntryId last, long before) {
         return before == UNKNOWN || last.isBefore(firstId) || hasGapFrom(last) ? upTo(id) : before + 1;
     }
 
-    /// How many entries a group has still to read; nil if that is unknown.
+    /// Returns the number of entries that a group has yet to read, or nil if that number is unknown.
     Reply lagOf(Group group) {
         if (length == 0 || (group.lastId().isBefore(firstId) && !hasGap())) {
             // Entries that were trimmed before the group read them do not count.
@@ -37,7 +39,7 @@ record ReadCount(StoredStream stream, long length, EntryId firstId) {
         return !stream.deletedIdMax.equals(EntryId.MIN) && !stream.deletedIdMax.isBefore(firstId);
     }
 
-    /// The count at an id. Like Redis it tells that only at the ends of the stream.
+    /// Returns the counter at an id. As in Redis, it is known only at the two ends of the stream.
     private long upTo(EntryId id) {
         if (stream.entriesAdded == 0 || id.equals(stream.lastId) || (length == 0 && id.isBefore(stream.lastId))) {
             return stream.entriesAdded;

@@ -9,7 +9,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The elements of a stream whose names have one prefix. A difference of two ranks counts them.
+/// A view of the elements of a stream whose names share a prefix. All data of a stream is stored in one tree, which
+/// has the sections below. The size of a section is the difference of two ranks.
 ///
 /// | prefix | rest of the name | value |
 /// |---|---|---|
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// | 3, group | id of a pending entry | number and name of its consumer, time and count of deliveries |
 /// | 4, group, consumer | id of a pending entry | nothing |
 ///
-/// Prefixes have groups and consumers as numbers, since their names may be long.
+/// A prefix identifies groups and consumers by number, because their names may be long.
 final class Section {
     static final int ENTRIES = 0;
     static final int GROUPS = 1;
@@ -46,7 +47,7 @@ final class Section {
                 .toByteArray();
     }
 
-    /// The name of one of its elements, without the prefix.
+    /// Returns the name of an element of this section, without the prefix.
     byte[] nameOf(Element element) {
         return Arrays.copyOfRange(element.name(), prefix.length, element.name().length);
     }
@@ -77,7 +78,7 @@ final class Section {
     }
 
     private long end() {
-        // The last byte of a varint is below 128, so nothing is carried.
+        // The last byte of a varint is below 128, so incrementing it cannot overflow.
         byte[] behind = prefix.clone();
         behind[behind.length - 1]++;
         return elements.rankOf(behind);
@@ -87,7 +88,7 @@ final class Section {
         return elements.rankOf(prefixed(id.bytes()));
     }
 
-    /// Both ids are included.
+    /// Returns the ranks of the ids from `first` to `last`, both inclusive.
     Ranks between(EntryId first, EntryId last) {
         return new Ranks(rankOf(first), last.equals(EntryId.MAX) ? end() : rankOf(last.next()));
     }
@@ -104,7 +105,7 @@ final class Section {
         return elements.slice(of.from(), of.from() + Math.min(count, of.count()));
     }
 
-    /// The last one comes first.
+    /// Returns the last `count` elements of a range, in reverse order.
     List<Element> last(long count, Ranks of) {
         return elements.slice(of.to() - Math.min(count, of.count()), of.to()).reversed();
     }
@@ -113,7 +114,7 @@ final class Section {
         elements.visit(ranks.from(), ranks.to(), false, visitor);
     }
 
-    /// The smallest or the greatest id; 0-0 if there is none.
+    /// Returns the smallest or the greatest id, or 0-0 if the section is empty.
     EntryId idAtEnd(boolean isFirst) {
         Ranks all = ranks();
         List<EntryId> found = new ArrayList<>();

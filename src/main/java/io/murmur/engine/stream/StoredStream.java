@@ -13,16 +13,16 @@ import io.murmur.resp.Reply;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A stream while a command works on it. Mutable. Its ids and counters are the attributes of its elements.
+/// A mutable view of one stream. The ids and counters of the stream are stored in [Elements#attributes].
 final class StoredStream {
     final Elements elements;
     final Section entries;
     final Section groups;
 
-    /// New entries have greater ids.
+    /// The last id that was generated. New entries must have greater ids.
     EntryId lastId = EntryId.MIN;
 
-    /// The greatest one that `XDEL` has removed.
+    /// The greatest id that `XDEL` has removed.
     EntryId deletedIdMax = EntryId.MIN;
 
     long entriesAdded;
@@ -44,7 +44,7 @@ final class StoredStream {
         }
     }
 
-    /// That of the key at argument `index`; an empty one if it does not exist.
+    /// Opens the stream whose key is in argument `index`. The stream is empty if the key does not exist.
     static StoredStream at(Invocation call, int index) {
         return new StoredStream(call.keys(), Elements.of(call.keys(), call.key(index), CollectionType.STREAM));
     }
@@ -61,19 +61,22 @@ final class StoredStream {
         return elements.exists();
     }
 
-    /// A number for a new group or consumer.
+    /// Allocates a number for a new group or consumer.
     long nextNumber() {
         return ++lastNumber;
     }
 
-    /// @param words fields, each followed by its value
+    /// Stores an entry.
+    ///
+    /// @param words the fields of the entry, each followed by its value
     void put(EntryId id, List<byte[]> words) {
         BytesWriter out = new BytesWriter(words.size() * Long.BYTES);
         words.forEach(out::shared);
         entries.put(id.bytes(), out.toByteArray());
     }
 
-    /// The fields and values of a stored entry. Each takes memory beside its bytes.
+    /// Decodes the fields and values of a stored entry. The overhead of each one counts against the memory limit of
+    /// the command.
     List<byte[]> wordsOf(byte[] stored) {
         List<byte[]> words = new ArrayList<>();
         for (BytesReader in = new BytesReader(stored); !in.isAtEnd(); ) {
@@ -93,7 +96,7 @@ final class StoredStream {
                 .toList());
     }
 
-    /// An entry that was deleted has nil for its fields.
+    /// Returns the reply for one entry. If the entry was deleted, the reply has nil instead of the fields.
     Reply shown(EntryId id) {
         byte[] stored = entries.get(id.bytes());
         keys.gather(stored == null ? 0 : stored.length);

@@ -11,7 +11,7 @@ import io.murmur.resp.Request;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Adding, removing and looking up the entries of streams.
+/// Registers the stream commands, and implements those that add, remove and look up entries.
 public final class StreamCommands {
     private StreamCommands() {}
 
@@ -34,7 +34,7 @@ public final class StreamCommands {
         commands.put("XINFO", StreamDescription::run);
     }
 
-    /// `XADD key [NOMKSTREAM] [trimming] id field value...`.
+    /// Executes `XADD key [NOMKSTREAM] [trimming] id field value...`.
     private static Reply add(Invocation call) {
         Request request = call.request();
         Trimming trimming = new Trimming();
@@ -143,7 +143,7 @@ public final class StreamCommands {
         return stream.shown(isBackward ? stream.entries.last(count, ranks) : stream.entries.first(count, ranks));
     }
 
-    /// `XSETID key id [ENTRIESADDED count] [MAXDELETEDID id]`.
+    /// Executes `XSETID key id [ENTRIESADDED count] [MAXDELETEDID id]`.
     private static Reply setId(Invocation call) {
         Request request = call.request();
         EntryId id = EntryId.at(request, 2);

@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/// The subcommands of `XINFO`.
+/// Implements the subcommands of `XINFO`, which describe a stream, its groups and their consumers.
 final class StreamDescription {
     private static final int COUNT_DEFAULT = 10;
 
-    /// A map in an answer, while it is put together.
+    /// Builds a map reply.
     private static final class Facts {
         private final List<Reply> flat = new ArrayList<>();
 
@@ -97,7 +97,7 @@ final class StreamDescription {
     }
 
     private Reply ofStream() {
-        // There is no radix tree, but clients expect its numbers.
+        // Murmur has no radix tree, but clients expect these fields. Report plausible numbers.
         long nodes = Math.ceilDiv(counter.length(), Trimming.STEP);
         Facts facts = new Facts()
                 .with("length", counter.length())
@@ -123,7 +123,7 @@ final class StreamDescription {
         return counter.length() == 0 ? Replies.NULL : stream.shown(stream.entries.idAtEnd(isFirst));
     }
 
-    /// How long the lists of `FULL [COUNT count]` may be.
+    /// Parses `FULL [COUNT count]`, and returns the maximum length of the lists in the reply.
     private long countOfFull() {
         boolean hasCount = call.hasOption(4, "COUNT", 1);
         if (!call.request().is(3, "FULL") || call.request().size() != (hasCount ? 6 : 4)) {

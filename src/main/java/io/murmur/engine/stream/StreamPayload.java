@@ -8,7 +8,7 @@ import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A stream as `DUMP` and `RESTORE` carry it.
+/// Converts between a stream and the content of its `DUMP` payload.
 public final class StreamPayload {
     private StreamPayload() {}
 
@@ -50,7 +50,7 @@ public final class StreamPayload {
         return new EntryId(id.millis(), id.sequence());
     }
 
-    /// Fills an empty stream, and returns the step that saves it.
+    /// Fills an empty stream with the content, and returns an action that saves it.
     public static Runnable prepare(Workspace keys, Elements empty, StreamContent content) {
         StoredStream stream = new StoredStream(keys, empty);
         stream.lastId = stored(content.lastId());

@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// One `XREAD` or `XREADGROUP`. If it finds nothing it writes nothing but a new consumer, since a client that waits
-/// has it run again and again.
+/// Parses and executes one `XREAD` or `XREADGROUP`.
+///
+/// If the command finds no entries, it writes nothing except a new consumer. This matters because the command of a
+/// blocked client is executed repeatedly.
 final class StreamRead {
-    /// Stands for `>`, as it does in Redis.
+    /// The id that represents `>`, as in Redis.
     private static final EntryId UNDELIVERED = EntryId.MAX;
 
     private final Invocation call;
@@ -46,7 +48,7 @@ final class StreamRead {
         }
     }
 
-    /// Returns how many arguments the option has.
+    /// Parses one option, and returns the number of arguments that it consumed.
     private int takeOption(int at) {
         if (call.hasOption(at, "BLOCK", 1)) {
             timeoutMillis =
@@ -79,7 +81,8 @@ final class StreamRead {
 
     Reply run() {
         int streams = (request.size() - keysAt) / 2;
-        // All are checked before the first is changed. Each is opened again then, since a key may be named twice.
+        // Validate all streams before changing any. Each stream is then opened again, because a key may be named
+        // twice.
         List<EntryId> ids = IntStream.range(keysAt, keysAt + streams)
                 .mapToObj(at -> idOf(at, at + streams))
                 .toList();

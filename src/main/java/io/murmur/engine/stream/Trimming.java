@@ -4,9 +4,11 @@ import io.murmur.resp.CommandError;
 import io.murmur.resp.Request;
 import org.jspecify.annotations.Nullable;
 
-/// The options `MAXLEN | MINID [= | ~] threshold [LIMIT count]` of `XADD` and `XTRIM`. Mutable.
+/// Parses and applies the options `MAXLEN | MINID [= | ~] threshold [LIMIT count]` of `XADD` and `XTRIM`. Use one
+/// instance per command.
 final class Trimming {
-    /// With `~` entries go in steps of so many, as those of a node do in Redis. Most additions then write one leaf.
+    /// With `~`, entries are removed in multiples of this number, as Redis removes whole nodes. Most additions then
+    /// write only one leaf.
     static final int STEP = 100;
 
     private static final long LIMIT_DEFAULT = 10_000;
@@ -16,7 +18,8 @@ final class Trimming {
     private boolean isApproximate;
     private long limit = -1;
 
-    /// Takes the option at argument `at`, and returns how many arguments it has; 0 if it is none of these.
+    /// Parses the option in argument `at`. Returns the number of arguments that it consumed, or 0 if it is not a
+    /// trimming option.
     int take(Request request, int at) {
         if (at + 1 == request.size()) {
             return 0;
@@ -50,7 +53,7 @@ final class Trimming {
         return lengthMax >= 0 || idMin != null;
     }
 
-    /// Checks that the options go together.
+    /// Checks that the combination of options is valid.
     void check(boolean needsThreshold) {
         if (limit > 0 && !hasThreshold()) {
             throw new CommandError("syntax error, LIMIT cannot be used without specifying a trimming strategy");
@@ -61,7 +64,7 @@ final class Trimming {
         }
     }
 
-    /// Removes the oldest entries, and returns how many.
+    /// Removes the oldest entries, and returns their number.
     long trim(StoredStream stream) {
         if (!hasThreshold()) {
             return 0;

@@ -1,4 +1,4 @@
-/// Streams with consumer groups. Entry: [StreamCommands]. [Section] says how they are stored.
+/// Implements streams and consumer groups. Start at [StreamCommands]. [Section] describes how a stream is stored.
 @NullMarked
 package io.murmur.engine.stream;
 

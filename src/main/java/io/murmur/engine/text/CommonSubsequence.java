@@ -10,11 +10,11 @@ import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
 
-/// `LCS key1 key2 [LEN] [IDX] [MINMATCHLEN length] [WITHMATCHLEN]`: the longest common subsequence of two strings, its
-/// length, or where it lies in them.
+/// Implements `LCS key1 key2 [LEN] [IDX] [MINMATCHLEN length] [WITHMATCHLEN]`. The command returns the longest common
+/// subsequence of two strings, its length, or its positions.
 ///
-/// A table holds the length for each pair of beginnings. The way back through it, from the ends of both strings, finds
-/// the same one of several subsequences as Redis does.
+/// A dynamic programming table holds the length for each pair of prefixes. Backtracking starts at the ends of both
+/// strings. If there are several longest subsequences, it finds the same one as Redis.
 final class CommonSubsequence {
 
     private final byte[] left;
@@ -105,7 +105,7 @@ final class CommonSubsequence {
         return common;
     }
 
-    /// The runs of equal bytes, the last one first, each as its range in both strings.
+    /// Returns the runs of matching bytes, from last to first. Each run is given as its range in both strings.
     private List<Reply> places(long lengthMin, boolean withLengths) {
         List<Reply> places = new ArrayList<>();
         int i = left.length;

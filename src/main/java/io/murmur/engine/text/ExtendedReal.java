@@ -8,10 +8,10 @@ import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/// A number with 64 binary digits, as `INCRBYFLOAT` of Redis computes on x86-64 (`long double`), so that sums are the
-/// same to the last digit.
+/// A floating-point number with a 64-bit mantissa. It emulates the x86-64 `long double` that Redis uses for
+/// `INCRBYFLOAT`, so that sums match Redis to the last digit.
 ///
-/// @param exact null for infinity
+/// @param exact the exact value, or null for infinity
 public record ExtendedReal(@Nullable BigDecimal exact) {
 
     public static final ExtendedReal ZERO = new ExtendedReal(BigDecimal.ZERO);
@@ -19,18 +19,19 @@ public record ExtendedReal(@Nullable BigDecimal exact) {
     private static final ExtendedReal INFINITY = new ExtendedReal(null);
     private static final int BINARY_DIGITS = 64;
     private static final int DECIMALS = 17;
-    /// Beyond this exponent a number is infinite, or 0 below its negative.
+    /// The largest decimal exponent of a `long double`. Numbers with a larger positive or negative exponent are
+    /// rejected.
     private static final int EXPONENT_MAX = 4932;
     private static final int LENGTH_MAX = 5_000;
 
     /// Parses a number.
     ///
-    /// @throws CommandError when it is none
+    /// @throws CommandError if the text is not a valid number
     public static ExtendedReal parse(byte[] bytes) {
         return parse(bytes, "value is not a valid float");
     }
 
-    /// The same with another error.
+    /// Parses a number, and uses `otherwise` as the error message if the text is invalid.
     public static ExtendedReal parse(byte[] bytes, String otherwise) {
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
         String unsigned = text.startsWith("-") || text.startsWith("+") ? text.substring(1) : text;
@@ -44,7 +45,7 @@ public record ExtendedReal(@Nullable BigDecimal exact) {
                 return rounded(decimal);
             }
         } catch (NumberFormatException _) {
-            // Refused below, like numbers that are too large or too small.
+            // The text is rejected below, like a number that is too large or too small.
         }
         throw new CommandError(otherwise);
     }
@@ -57,7 +58,7 @@ public record ExtendedReal(@Nullable BigDecimal exact) {
         return exact == null;
     }
 
-    /// The nearest number with 64 binary digits.
+    /// Rounds to the nearest number with a 64-bit mantissa.
     private static ExtendedReal rounded(BigDecimal decimal) {
         if (decimal.signum() == 0) {
             return ZERO;
@@ -75,12 +76,12 @@ public record ExtendedReal(@Nullable BigDecimal exact) {
         return new ExtendedReal(decimal.signum() < 0 ? near.negate() : near);
     }
 
-    /// The exponent of the greatest power of two that is not above `size`.
+    /// Returns the exponent of the greatest power of two that does not exceed `size`.
     private static int binaryExponent(BigDecimal size) {
         if (size.compareTo(BigDecimal.ONE) >= 0) {
             return size.toBigInteger().bitLength() - 1;
         }
-        // The reciprocal tells, up to one that is corrected here.
+        // The reciprocal gives an exponent that may be one too low. The comparison below corrects it.
         int exponent = -BigDecimal.ONE
                 .divide(size, MathContext.DECIMAL128)
                 .toBigInteger()
@@ -90,7 +91,7 @@ public record ExtendedReal(@Nullable BigDecimal exact) {
         return size.compareTo(above) >= 0 ? exponent + 1 : exponent;
     }
 
-    /// With up to 17 decimals, without zeros at the end.
+    /// Formats the number with up to 17 decimal places, without trailing zeros.
     @Override
     public String toString() {
         if (exact == null) {

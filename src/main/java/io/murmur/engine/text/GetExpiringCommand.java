@@ -8,7 +8,7 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 
-/// `GETEX key [EX seconds | PX millis | EXAT seconds | PXAT millis | PERSIST]`.
+/// Implements `GETEX key [EX seconds | PX millis | EXAT seconds | PXAT millis | PERSIST]`.
 final class GetExpiringCommand {
 
     private GetExpiringCommand() {}

@@ -16,8 +16,8 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// HyperLogLogs, which are strings in [the form of Redis][RedisForm]. `PFCOUNT` does not note its result in them: it
-/// would be a write.
+/// Implements `PFADD`, `PFCOUNT` and `PFMERGE`. A HyperLogLog is stored as a string in [the format of
+/// Redis][RedisForm]. `PFCOUNT` does not cache its result in the string, because that would make it a write.
 public final class HyperLogLogCommands {
     private static final Value EMPTY = Value.ofOwned(RedisForm.writeShort(HyperLogLog.EMPTY));
 

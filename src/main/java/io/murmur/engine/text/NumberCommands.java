@@ -10,7 +10,7 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.nio.charset.StandardCharsets;
 
-/// Strings that are numbers.
+/// Implements the commands that treat a string as a number, such as `INCR` and `INCRBYFLOAT`.
 public final class NumberCommands {
 
     private static final String OVERFLOW = "increment or decrement would overflow";
@@ -51,7 +51,7 @@ public final class NumberCommands {
         return Reply.bulk(text);
     }
 
-    /// Adds, and refuses an overflow.
+    /// Adds two integers, and throws [CommandError] on overflow.
     public static long sumOf(long number, long amount) {
         long sum = number + amount;
         if (((number ^ sum) & (amount ^ sum)) < 0) {
@@ -60,7 +60,7 @@ public final class NumberCommands {
         return sum;
     }
 
-    /// The text of a sum, which must be finite.
+    /// Adds two numbers and returns the sum as text. Throws [CommandError] if the sum is not finite.
     public static byte[] sumOf(ExtendedReal number, ExtendedReal amount) {
         ExtendedReal sum = number.plus(amount);
         if (sum.isInfinite()) {

@@ -9,7 +9,8 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import org.jspecify.annotations.Nullable;
 
-/// `SET key value [NX | XX] [GET] [EX seconds | PX millis | EXAT seconds | PXAT millis | KEEPTTL]`.
+/// Parses and executes one `SET key value [NX | XX] [GET] [EX seconds | PX millis | EXAT seconds | PXAT millis |
+/// KEEPTTL]`.
 final class SetCommand {
 
     private boolean ifAbsent;
@@ -49,7 +50,7 @@ final class SetCommand {
         long end = unit == null ? Item.NEVER : unit.endOfValueAt(call, options.endAt);
         Key key = call.key(1);
         if (!options.dependsOnOld()) {
-            // What is replaced need not be read.
+            // No option depends on the old value, so it does not have to be read.
             call.set(key, call.request().at(2), end);
             return Replies.OK;
         }

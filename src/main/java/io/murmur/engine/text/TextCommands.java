@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Strings: reading, replacing, and changing parts of them.
+/// Registers the string commands, and implements those that read, replace or partially update a string.
 public final class TextCommands {
 
     private static final Reply ONE = Reply.number(1);
@@ -113,7 +113,7 @@ public final class TextCommands {
     }
 
     private static void putPairs(Invocation call) {
-        // A key may be refused, so all are made before the first is written.
+        // Validate all keys before writing any, because a key may be rejected.
         List<Key> keys = IntStream.range(0, call.request().size() / 2)
                 .mapToObj(i -> call.key(1 + 2 * i))
                 .toList();

@@ -1,4 +1,4 @@
-/// Commands of strings and numbers. Entry: [TextCommands].
+/// Implements the commands for strings, including counters and HyperLogLogs. Start at [TextCommands].
 @NullMarked
 package io.murmur.engine.text;
 

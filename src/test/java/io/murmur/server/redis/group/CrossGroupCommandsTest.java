@@ -146,8 +146,8 @@ final class CrossGroupCommandsTest {
     @Test
     void namesTheLimitOfTransactionsThatAStringExceeds() throws IOException {
         String reason =
-                "-TOOLARGE a command or transaction whose keys are in several slots may change, or read at once,"
-                        + " 349525 bytes";
+                "-TOOLARGE a command or transaction whose keys are in several slots may change, or hold in memory,"
+                        + " at most 349525 bytes";
         String large = "v".repeat(400_000);
         assertReplyHas(reason, "MSET", ONE, large, OTHER, "v");
         assertReplyHas(reason, "MSETNX", ONE, large, OTHER, "v");
