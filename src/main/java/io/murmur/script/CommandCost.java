@@ -9,8 +9,9 @@ import io.murmur.resp.Request;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// Estimates the steps of a command beyond copying its arguments and its reply: those for going through long strings.
-/// Keys, the elements of collections and the chunks of strings are counted as they are used, by [Workspace#spend].
+/// Estimates the extra steps that a command costs a script because it processes long strings. Copying the arguments
+/// and the reply is counted separately. Keys, collection elements and string chunks are counted by [Workspace#spend]
+/// as they are used.
 final class CommandCost {
     static final int STEPS_AT_LEAST = 100;
     private static final int COPIED_BYTES_PER_STEP = 128;
@@ -19,7 +20,7 @@ final class CommandCost {
 
     private CommandCost() {}
 
-    /// The steps of a command that has succeeded.
+    /// Returns the extra steps of a command that has succeeded.
     static long of(CommandFacts facts, Request request, Workspace keys, int database) {
         return switch (facts.name()) {
             case "APPEND", "SETRANGE", "SETBIT", "BITFIELD", "PFADD" ->

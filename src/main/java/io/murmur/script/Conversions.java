@@ -14,12 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Replies as values of Lua, and values as replies, by the rules of Redis. `isResp3` is what the script has chosen with
-/// `redis.setresp`.
+/// Converts Redis replies to Lua values and back, by the rules of Redis. In all methods, `isResp3` is the protocol
+/// that the script has chosen with `redis.setresp`.
 final class Conversions {
-    /// With the levels that a transaction adds, this is what nodes accept from each other.
+    /// The maximum nesting depth of a reply. Together with the levels that a transaction adds, it equals the depth
+    /// that nodes accept from each other.
     static final int DEPTH_MAX = 14;
-    /// A longer status or error is cut.
+    /// The length at which a status or error reply is truncated.
     private static final int LINE_BYTES_MAX = 64 << 10;
     private static final int ELEMENT_STEPS = 8;
 
@@ -49,7 +50,7 @@ final class Conversions {
         };
     }
 
-    /// A table with one field.
+    /// Creates a table with a single field.
     Table wrap(String field, Object value) {
         Table table = new Table(budget, 0, 1);
         table.put(field, value);
@@ -147,7 +148,7 @@ final class Conversions {
         return new Reply.Listing(elements);
     }
 
-    /// An error whose code is the first word of `message`.
+    /// Converts a message to an error reply. The first word of `message` becomes the error code.
     Reply toFailure(String message, String suffix) {
         String text = withoutLineEnds(line(message) + suffix);
         int space = text.indexOf(' ');
@@ -169,7 +170,7 @@ final class Conversions {
         return letter == '\r' || letter == '\n';
     }
 
-    /// Redis reads a status or an error as a string of C, which ends at a zero byte.
+    /// Converts the text of a status or error. Redis reads it as a C string, so it ends at the first zero byte.
     private String line(String text) {
         return decode(Numbers.beforeZero(text.substring(0, Math.min(text.length(), LINE_BYTES_MAX))));
     }

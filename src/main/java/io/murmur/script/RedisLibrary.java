@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The library `redis`.
+/// Implements the Lua library `redis`, through which a script executes commands.
 final class RedisLibrary {
     private static final List<String> LOG_LEVELS = List.of("LOG_DEBUG", "LOG_VERBOSE", "LOG_NOTICE", "LOG_WARNING");
     private static final List<String> REPLICATION_MODES = List.of("REPL_NONE", "REPL_AOF", "REPL_REPLICA", "REPL_ALL");
@@ -26,7 +26,7 @@ final class RedisLibrary {
     private final Supplier<ScriptClient> client;
     private final Conversions conversions;
 
-    /// @param client that of the running script
+    /// @param client supplies the client of the running script
     RedisLibrary(Supplier<ScriptClient> client, Conversions conversions) {
         this.client = client;
         this.conversions = conversions;
@@ -64,7 +64,8 @@ final class RedisLibrary {
         return value;
     }
 
-    /// Null if the arguments are no command.
+    /// Converts the arguments to a request. Returns null if there are none, or if one of them is neither a string
+    /// nor a number.
     private static @Nullable Request requestOf(Arguments in) {
         byte[][] words = new byte[in.size()][];
         long bytes = 0;
@@ -81,7 +82,7 @@ final class RedisLibrary {
         return words.length == 0 ? null : Request.ofBytes(words);
     }
 
-    /// The shortest text that keeps all bits of the number.
+    /// Returns the shortest text that represents the number exactly.
     private static String wordOf(double number, Arguments in) {
         if (Double.isNaN(number)) {
             return Numbers.general(number, Numbers.DIGITS, in.budget());
@@ -137,7 +138,8 @@ final class RedisLibrary {
         return Values.of();
     }
 
-    /// Only checks the arguments: a script may run several times before it takes effect once.
+    /// Implements `redis.log`. It only validates the arguments and logs nothing, because a script may be executed
+    /// several times before it takes effect.
     private Object[] log(Arguments in) {
         require(in.size() >= 2, "redis.log() requires two arguments or more.");
         require(Values.asNumber(in.at(0), in.budget()) != null, "First argument must be a number (log level).");
@@ -145,7 +147,7 @@ final class RedisLibrary {
         return Values.of();
     }
 
-    /// Only checks the argument: replicas never differ.
+    /// Implements `redis.set_repl`. It only validates the argument, because all changes are always replicated.
     private Object[] setReplication(Arguments in) {
         require(in.size() == 1, "redis.set_repl() requires one argument.");
         require(

@@ -20,9 +20,9 @@ import java.lang.ref.WeakReference;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Runs one script after the other in the same read-only globals.
+/// Runs scripts for [ScriptCommands], one at a time. All scripts share one interpreter, whose globals are read-only.
 final class Sandbox {
-    /// Where the keys start among the arguments of `EVAL`.
+    /// The index of the first key in the arguments of `EVAL`.
     static final int FIRST_KEY = 3;
     private static final int START_STEPS = 50;
 
@@ -30,7 +30,8 @@ final class Sandbox {
     private final Interpreter lua;
     private final Libraries libraries;
     private final Conversions conversions;
-    /// Whose scripts the budget counts. Weak, since a workspace holds all its changes.
+    /// The workspace whose scripts are being charged to the budget. The reference is weak, because a workspace
+    /// holds all its changes in memory.
     private WeakReference<Workspace> counted = new WeakReference<>(null);
     private @Nullable ScriptClient running;
 
@@ -49,7 +50,7 @@ final class Sandbox {
         }
     }
 
-    /// What earlier scripts of the same transaction have left of the budget.
+    /// Prepares and returns the budget for the next script. Scripts of the same transaction share one budget.
     Budget budgetFor(Workspace keys) {
         if (!counted.refersTo(keys)) {
             counted = new WeakReference<>(keys);
@@ -84,7 +85,8 @@ final class Sandbox {
             return conversions.toFailure(
                     messageOf(error.value()), " script: " + script.digest() + ", on @" + error.position() + ".");
         } catch (StackOverflowError _) {
-            // The limit of depth comes first, unless the JVM was started with small stacks.
+            // The budget's depth limit is normally reached first. This happens only if the JVM was started with small
+            // stacks.
             throw new Aborted("TOOLARGE", "a script has used up the stack of its thread; nothing was done");
         } finally {
             running = null;

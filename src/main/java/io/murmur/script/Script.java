@@ -11,9 +11,9 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 
-/// A compiled script, with what its first line (`#!lua flags=...`) declares.
+/// A compiled script, with the flags from its optional first line (`#!lua flags=...`).
 ///
-/// @param digest SHA-1 of the source, in lower case
+/// @param digest the SHA-1 of the source code, in lower-case hexadecimal
 record Script(String digest, Code code, Writes writes, int sourceBytes) {
     static final int DIGEST_LENGTH = 40;
     private static final String FLAGS_OPTION = "flags=";
@@ -34,9 +34,9 @@ record Script(String digest, Code code, Writes writes, int sourceBytes) {
         }
     }
 
-    /// Compiles a source.
+    /// Compiles the source code of a script.
     ///
-    /// @throws CommandError when it is not valid
+    /// @throws CommandError if the source code is invalid
     static Script compile(String digest, byte[] source, Budget budget) {
         try {
             // The compiler skips a first line that starts with #.

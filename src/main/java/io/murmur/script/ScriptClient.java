@@ -16,7 +16,8 @@ import io.murmur.resp.Request;
 import io.murmur.script.lua.Budget;
 import org.jspecify.annotations.Nullable;
 
-/// The connection that one run of a script has to the engine: its database, its protocol, and what it may do.
+/// Executes the commands of one running script on the engine, like a client connection. It tracks the selected
+/// database and the protocol, and checks which commands the script may call.
 final class ScriptClient {
     private static final int STEPS_PER_RULE_BYTE = 4;
 
@@ -48,7 +49,7 @@ final class ScriptClient {
         client = new Client(client.database(), isResp3, client.userName(), client.userRules());
     }
 
-    /// The facts about the command or subcommand; null if there is no such one.
+    /// Looks up the command or subcommand of a request. Returns null if it is unknown.
     @Nullable
     CommandFacts find(Request request) {
         CommandFacts facts = table.find(request.at(0));
@@ -59,7 +60,8 @@ final class ScriptClient {
         return subcommand == null && !table.isContainer(facts) ? facts : subcommand;
     }
 
-    /// The error if the user may not send `request`, else null.
+    /// Checks the permissions of the user. Returns the error reply if the user may not send `request`, and null
+    /// otherwise.
     @Nullable
     Reply refusal(CommandFacts facts, Request request) {
         if (user == null) {
@@ -86,7 +88,7 @@ final class ScriptClient {
         if (!facts.isServed()) {
             return facts.refusal();
         }
-        // KV.ONCE and KV.FENCE would run another command past these checks.
+        // KV.ONCE and KV.FENCE wrap another command, which would bypass these checks.
         if (facts.group().equals("scripting")
                 || facts.name().equals("KV.ONCE")
                 || facts.name().equals(LockCommands.FENCE)
@@ -109,7 +111,7 @@ final class ScriptClient {
             return Replies.DATABASES_OFF;
         }
         client = next;
-        // A script never waits.
+        // Commands never block inside a script.
         var _ = keys.takeBlocked();
         if (!(reply instanceof Reply.Failure)) {
             budget.work(CommandCost.of(facts, request, keys, client.database()));

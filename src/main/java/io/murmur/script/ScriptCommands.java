@@ -19,8 +19,10 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// `EVAL`, `EVALSHA`, their read-only variants and `SCRIPT`. Not thread-safe: the engines of one thread share an
-/// instance, and with it the compiled scripts.
+/// Implements `EVAL`, `EVALSHA`, their read-only variants, and `SCRIPT`.
+///
+/// This class is not thread-safe. The engines of one thread share an instance, and therefore share its cache of
+/// compiled scripts.
 public final class ScriptCommands implements Engine.Extension {
     private static final Reply.Failure NO_SCRIPT =
             new Reply.Failure("NOSCRIPT", "No matching script. Please use EVAL.");
@@ -30,7 +32,8 @@ public final class ScriptCommands implements Engine.Extension {
     private static final int NAME_BYTES_SHOWN = 128;
 
     private final Sandbox sandbox;
-    /// By digest, the least recently used first. Whether a script exists is decided by [StoredScripts] alone.
+    /// The cache of compiled scripts by digest, least recently used first. Only [StoredScripts] decides whether a
+    /// script exists.
     private final LinkedHashMap<String, Script> compiled = new LinkedHashMap<>(16, 0.75f, true);
     private long cachedSourceBytes;
 

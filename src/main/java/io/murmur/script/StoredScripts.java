@@ -11,10 +11,11 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The sources of scripts in one partition, as hidden keys named by their digests.
+/// Stores the source code of the scripts of one partition, in hidden keys that are named by digest.
 ///
-/// A workspace cannot list keys, so further hidden keys list the digests. One lists those of `SCRIPT LOAD`. Those of
-/// `EVAL` are listed by their first digit, so that a program that generates scripts rewrites a short list each time.
+/// A workspace cannot list these keys, so additional hidden keys contain lists of the digests. One list holds the
+/// scripts of `SCRIPT LOAD`. The scripts of `EVAL` are split into 16 lists by the first digit of their digest. A
+/// program that generates many scripts therefore rewrites only a short list each time.
 final class StoredScripts {
     static final int LOADED_MAX = 2_000;
     static final int SENT_PER_LIST_MAX = 32;
@@ -28,8 +29,10 @@ final class StoredScripts {
         this.keys = keys;
     }
 
-    /// The source, or null. A script in use does not expire: some clients send `EVAL` once for each connection, and
-    /// cannot recover from `NOSCRIPT` in a transaction.
+    /// Returns the source code of a script, or null if it is not stored.
+    ///
+    /// This method also extends the lifetime of the script, so that a script in use never expires. Some clients
+    /// send `EVAL` only once per connection, and cannot recover from `NOSCRIPT` in a transaction.
     byte @Nullable [] use(String digest) {
         Key key = key(digest);
         Item item = keys.find(key);
@@ -42,7 +45,7 @@ final class StoredScripts {
         return item.content().value().bytes();
     }
 
-    /// Stores a source until [#clear].
+    /// Stores a script of `SCRIPT LOAD`. It is kept until [#clear] is called.
     void keep(String digest, byte[] source) {
         Item before = keys.find(key(digest));
         if (before != null && !before.expires()) {
@@ -61,7 +64,7 @@ final class StoredScripts {
         }
     }
 
-    /// Stores a source that is missing, until it expires or newer ones take its place.
+    /// Stores a script of `EVAL` that is not stored yet. It is kept until it expires or newer scripts evict it.
     void keepForAWhile(String digest, byte[] source) {
         List<String> sent = read(listOf(digest));
         sent.remove(digest);
@@ -73,7 +76,7 @@ final class StoredScripts {
         keys.put(key(digest), Item.text(source).until(keys.untrackedMillis() + LIFETIME_MILLIS));
     }
 
-    /// The sources that [#keep] has stored.
+    /// Returns the source code of all scripts that [#keep] has stored.
     List<byte[]> loaded() {
         return read(LOADED).stream()
                 .map(digest -> Objects.requireNonNull(use(digest)))

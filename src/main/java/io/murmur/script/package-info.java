@@ -1,14 +1,15 @@
-/// Lua scripts as commands of the engine: `EVAL` and its variants, and `SCRIPT`.
+/// Adds Lua scripts to the engine, with the commands `EVAL`, its variants, and `SCRIPT`.
 ///
-/// A script sees its workspace and nothing else, leaves nothing behind for the next one, and ends within a budget.
-/// Entry class: [ScriptCommands]. The language is in `lua`, its libraries in `library`.
+/// A script can access only its workspace, leaves no state for the next script, and must finish within a budget.
+/// Start at [ScriptCommands]. The package `lua` implements the language, and `library` implements its libraries.
 ///
-/// LuaJ only compiles scripts, and its work is estimated from the source. Two other interpreters were rejected:
+/// LuaJ is used only to compile scripts, and the cost of compiling is estimated from the source code. Two existing
+/// interpreters were rejected:
 ///
-/// - Native Lua (`party.iroiro.luajava`) exposes neither the instruction hook nor the allocator, and a crash would stop
-///   the node.
-/// - The LuaJ interpreter can count instructions, but not concatenation, tables or patterns. Its `pcall` catches Java
-///   exceptions, and it prints numbers differently.
+/// - Native Lua (`party.iroiro.luajava`) exposes neither the instruction hook nor the allocator, and a crash would
+///   stop the node.
+/// - The LuaJ interpreter can count instructions, but not the cost of concatenation, tables or patterns. Its `pcall`
+///   catches Java exceptions, and it prints numbers differently.
 @NullMarked
 package io.murmur.script;
 

@@ -14,7 +14,7 @@ import io.murmur.script.lua.Table;
 import io.murmur.script.lua.Values;
 import java.util.Arrays;
 
-/// The global functions of Lua.
+/// Implements the global functions of Lua, such as `pairs`, `tonumber` and `pcall`.
 final class BaseLibrary {
     private static final int SOURCE_NAME_LENGTH_MAX = 43;
 
@@ -49,7 +49,7 @@ final class BaseLibrary {
         globals.procedure("xpcall", BaseLibrary::callWithHandler);
         globals.procedure("loadstring", in -> load(in, in.text(0), in.text(0)));
         globals.procedure("load", in -> load(in, readPieces(in), "=(load)"));
-        // The JVM collects the garbage.
+        // These functions do nothing, because the JVM collects the garbage.
         globals.function("collectgarbage", _ -> 0.0);
         globals.function("gcinfo", _ -> 0.0);
     }
@@ -84,7 +84,7 @@ final class BaseLibrary {
         in.budget().work(in.text(0).length());
         String digits = Numbers.trimmed(in.text(0));
         in.require(base >= 2 && base <= Character.MAX_RADIX, 1, "base out of range");
-        // As strtoul of C: a minus sign negates modulo 2^64, unless the digits overflow.
+        // This follows strtoul in C: a minus sign negates modulo 2^64, unless the digits overflow.
         boolean isNegative = digits.startsWith("-");
         int sign = isNegative || digits.startsWith("+") ? 1 : 0;
         int start = sign + (base == 16 && digits.regionMatches(true, sign, "0x", 0, 2) ? 2 : 0);
@@ -154,7 +154,7 @@ final class BaseLibrary {
                 message == null || level <= 0 ? in.at(0) : in.lua().where(level) + message);
     }
 
-    /// As in Redis, `pcall` gives the text of an error reply and not its table.
+    /// Implements `pcall`. As in Redis, it returns the text of an error reply instead of its table.
     private static Object[] protectedCall(Arguments in) {
         Object function = in.any(0);
         try {
@@ -182,7 +182,8 @@ final class BaseLibrary {
         }
     }
 
-    /// A message counts as memory when the script gets it.
+    /// Returns the value of a caught error. A message is charged to the memory budget here, when the script
+    /// receives it.
     private static Object caught(ScriptError error, Arguments in) {
         return error.value() instanceof String message ? in.budget().counted(message) : error.value();
     }

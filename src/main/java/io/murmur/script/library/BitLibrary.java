@@ -5,7 +5,7 @@ import io.murmur.script.lua.Table;
 import java.util.HexFormat;
 import java.util.function.IntBinaryOperator;
 
-/// The library `bit`: operations on signed integers of 32 bits.
+/// Implements the Lua library `bit`, which has bitwise operations on signed 32-bit integers.
 final class BitLibrary {
     /// Adding this number leaves the rounded integer in the low bits of a double.
     private static final double ROUNDING = 0x1.8p52;

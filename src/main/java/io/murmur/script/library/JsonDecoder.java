@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// One call of `cjson.decode`. As in Redis, a number may be anything that C reads as one.
+/// Parses the JSON text of one call of `cjson.decode`. As in Redis, it accepts every number format that C can parse.
 final class JsonDecoder {
     private static final Pattern NUMBER =
             Pattern.compile("(?i)[+-]?(?:0x(?:[0-9a-f]++\\.?[0-9a-f]*+|\\.[0-9a-f]++)(?:p[+-]?\\d++)?"
@@ -21,7 +21,7 @@ final class JsonDecoder {
     private static final Pattern NOT_STANDARD = Pattern.compile("(?i)\\+|-?(?:0[x\\d]|inf|nan)");
     private static final int NUMBER_STEPS = 20;
 
-    /// The names appear in errors.
+    /// The kinds of tokens. Their names appear in error messages.
     private enum Token {
         OBJ_BEGIN,
         OBJ_END,
@@ -43,7 +43,7 @@ final class JsonDecoder {
     private int at;
     private Token token = Token.END;
     private int tokenAt;
-    /// The value of the token; for an error, what is wrong.
+    /// The value of the current token. For an error token, it is the description of the error.
     private Object value = NIL;
 
     JsonDecoder(String text, JsonLibrary settings, Budget budget) {
@@ -206,7 +206,7 @@ final class JsonDecoder {
         return true;
     }
 
-    /// The value of the escape with four hexadecimal digits at `index`; -1 if there is none.
+    /// Decodes the Unicode escape with four hexadecimal digits at `index`. Returns -1 if there is no such escape.
     private int codeUnitAt(int index) {
         int unit = letterAt(index) == '\\' && letterAt(index + 1) == 'u' ? 0 : -1;
         for (int i = 2; i < 6 && unit >= 0; i++) {

@@ -10,9 +10,9 @@ import io.murmur.script.lua.Table;
 import io.murmur.script.lua.Values;
 import java.util.HexFormat;
 
-/// One call of `cjson.encode`.
+/// Produces the JSON text for one call of `cjson.encode`.
 final class JsonEncoder {
-    /// The characters that have a short escape, and the letters of these escapes.
+    /// The characters that have a short escape sequence. [#ESCAPES] has the matching letters in the same order.
     static final String ESCAPED = "\"\\/\b\f\n\r\t";
     static final String ESCAPES = "\"\\/bfnrt";
 
@@ -107,7 +107,8 @@ final class JsonEncoder {
         out.add('}');
     }
 
-    /// The greatest index; 0 if the table is written as an object.
+    /// Returns the greatest index of a table that is encoded as an array, or 0 if the table is encoded as an
+    /// object.
     private int arrayLength(Table table) {
         int greatest = 0;
         long count = 0;

@@ -8,11 +8,11 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/// The library `cjson`, and its settings, which last until the script ends.
+/// Implements the Lua library `cjson`. It holds the settings of the library, which last until the script ends.
 final class JsonLibrary {
     private static final int INSTANCE_BYTES = 800;
 
-    /// A number in a range, or a switch if the range ends at 1.
+    /// A setting with its default value and its range. A setting whose maximum is 1 is an on/off switch.
     enum Setting {
         SPARSE_AS_OBJECT(0, 0, 1),
         SPARSE_RATIO(2, 0, Integer.MAX_VALUE),
@@ -35,7 +35,8 @@ final class JsonLibrary {
         }
     }
 
-    /// The third position of the switch for encoding invalid numbers.
+    /// The third value of [Setting#ENCODE_INVALID_NUMBERS], besides off and on. It encodes invalid numbers as
+    /// `null`.
     static final int AS_NULL = 2;
 
     private final Map<Setting, Integer> changed = new EnumMap<>(Setting.class);
@@ -78,7 +79,7 @@ final class JsonLibrary {
         library.procedure("decode_invalid_numbers", in -> configure(in, Setting.DECODE_INVALID_NUMBERS));
     }
 
-    /// Changes the settings for which there is an argument, and returns all of them.
+    /// Changes each setting for which an argument was given, and returns the values of all `settings`.
     private Object[] configure(Arguments in, Setting... settings) {
         in.require(in.size() <= settings.length, settings.length, "found too many arguments");
         Object[] values = new Object[settings.length];

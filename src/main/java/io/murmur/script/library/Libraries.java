@@ -5,7 +5,8 @@ import io.murmur.script.lua.ScriptError;
 import io.murmur.script.lua.Table;
 import java.util.function.Consumer;
 
-/// Installs the libraries in an interpreter, and makes its globals read-only. All scripts share them.
+/// Installs the standard libraries in an interpreter. It then makes the globals read-only, because all scripts share
+/// them.
 public final class Libraries {
     private final Interpreter lua;
     private final MathLibrary math = new MathLibrary();
@@ -31,7 +32,7 @@ public final class Libraries {
         lua.globals().freeze();
     }
 
-    /// Adds a read-only library, which `content` fills.
+    /// Adds a read-only library. `content` defines its functions and constants.
     public void add(String name, Consumer<Table> content) {
         Table library = new Table(lua.budget());
         content.accept(library);
@@ -39,9 +40,9 @@ public final class Libraries {
         lua.globals().define(name, library);
     }
 
-    /// Forgets all that a script can set in a library.
+    /// Resets all library state that a script can change.
     ///
-    /// @param seed for `math.random`
+    /// @param seed the seed for `math.random`
     public void reset(long seed) {
         math.reset(seed);
         json.reset();

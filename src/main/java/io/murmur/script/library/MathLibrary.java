@@ -8,7 +8,8 @@ import io.murmur.script.lua.Values;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.DoubleUnaryOperator;
 
-/// The library `math`. Random numbers are those of POSIX `lrand48`, so a seed gives the same ones as in Redis.
+/// Implements the Lua library `math`. Random numbers use the algorithm of POSIX `lrand48`, so a seed produces the
+/// same sequence as in Redis.
 final class MathLibrary {
     private static final int FUNCTION_STEPS = 5;
     private static final long MULTIPLIER = 0x5DEECE66DL;

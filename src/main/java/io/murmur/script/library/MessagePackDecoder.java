@@ -7,7 +7,8 @@ import io.murmur.script.lua.Numbers;
 import io.murmur.script.lua.ScriptError;
 import io.murmur.script.lua.Table;
 
-/// Reads values of MessagePack. As in Redis, binary and extension types are errors. No length in the input is trusted.
+/// Decodes MessagePack values for `cmsgpack`. As in Redis, binary and extension types are errors. The input is
+/// untrusted, so every length in it is checked.
 final class MessagePackDecoder {
     private final String bytes;
     private final Budget budget;

@@ -10,9 +10,10 @@ import io.murmur.script.lua.Values;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The library `cmsgpack`, and its encoder. The type bytes are those of the MessagePack specification.
+/// Implements the Lua library `cmsgpack`. An instance encodes the values of one call. The type bytes are defined in
+/// the MessagePack specification.
 final class MessagePackLibrary {
-    /// As in Redis, a table below this depth is written as nil.
+    /// The maximum nesting depth. As in Redis, a table that is nested more deeply is encoded as nil.
     private static final int DEPTH_MAX = 16;
 
     private final Budget budget;
@@ -32,7 +33,8 @@ final class MessagePackLibrary {
         library.procedure("unpack_limit", in -> unpack(in, in.integer(1), in.integer(2, 0)));
     }
 
-    /// With a limit or an offset, the first result is the offset of the rest, or -1 at the end.
+    /// Decodes values. If a limit or an offset is given, the first result is the offset of the remaining input, or
+    /// -1 at the end.
     private static Object[] unpack(Arguments in, int limit, int offset) {
         String bytes = in.text(0);
         if (offset < 0 || limit < 0) {
@@ -82,7 +84,7 @@ final class MessagePackLibrary {
         out.add((char) type).addInteger(number, size, true);
     }
 
-    /// Writes a length of 16 bits behind `type`, or one of 32 bits behind the type that follows it.
+    /// Writes `type` and a 16-bit length. If the length does not fit, writes `type + 1` and a 32-bit length.
     private void longHeader(int type, int length) {
         if (length <= 0xffff) {
             header(type, length, 2);

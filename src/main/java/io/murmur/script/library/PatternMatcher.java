@@ -5,13 +5,14 @@ import io.murmur.script.lua.Numbers;
 import io.murmur.script.lua.ScriptError;
 import java.util.Arrays;
 
-/// Finds the matches of a pattern of Lua (reference manual 5.4.1) in a text, by backtracking. Each try costs steps.
+/// Finds the matches of a Lua pattern (reference manual, section 5.4.1) in a text, by backtracking. Each attempt is
+/// charged to the [Budget].
 ///
-/// `at` is an index into the text, `item` one into the pattern.
+/// Throughout this class, `at` is an index into the text, and `item` is an index into the pattern.
 final class PatternMatcher {
     private static final int CAPTURES_MAX = 32;
     private static final int FAILED = -1;
-    /// In place of the end of a capture: it is still open, or it is `()`.
+    /// The value in [#ends] for a capture that is still open. [#POSITION] marks a position capture, `()`.
     private static final int OPEN = -1;
     private static final int POSITION = -2;
 
@@ -74,7 +75,7 @@ final class PatternMatcher {
         return budget.counted(text.substring(start, end));
     }
 
-    /// A capture, counted from 0. In a pattern without captures the whole match is the first.
+    /// Returns a capture by its index, starting at 0. If the pattern has no captures, index 0 is the whole match.
     Object capture(int index) {
         if (index == 0 && captures == 0) {
             return matched();
@@ -95,7 +96,7 @@ final class PatternMatcher {
         return values;
     }
 
-    /// Where the match of the rest of the pattern ends, or [#FAILED].
+    /// Matches the rest of the pattern. Returns the index at which the match ends, or [#FAILED].
     private int match(int at, int item) {
         budget.enter();
         int result = matchItems(at, item);

@@ -6,7 +6,7 @@ import io.murmur.script.lua.Output;
 import io.murmur.script.lua.ScriptError;
 import java.util.Locale;
 
-/// One call of `string.format`, whose directives are those of `printf` in C.
+/// Formats the result of one call of `string.format`. The directives are those of `printf` in C.
 final class StringFormat {
     private static final String FLAGS = "-+ #0";
     private static final int DEFAULT_PRECISION = 6;
@@ -18,7 +18,7 @@ final class StringFormat {
     private int at;
     private String flags = "";
     private int width;
-    /// Negative if the directive has none.
+    /// The precision of the current directive, or -1 if it has none.
     private int precision;
 
     StringFormat(Arguments in) {

@@ -12,7 +12,7 @@ import io.murmur.script.lua.Table;
 import io.murmur.script.lua.Values;
 import java.util.Arrays;
 
-/// The library `string`.
+/// Implements the Lua library `string`. [PatternMatcher] and [StringFormat] implement its patterns and `format`.
 final class StringLibrary {
     private static final int ITERATOR_BYTES = 400;
 
@@ -39,7 +39,7 @@ final class StringLibrary {
         library.procedure("gsub", StringLibrary::substitute);
     }
 
-    /// A negative position counts from the end.
+    /// Resolves a position in a string. A negative position counts from the end.
     private static long absolute(int position, String text) {
         return position < 0 ? text.length() + 1L + position : position;
     }

@@ -9,7 +9,8 @@ import io.murmur.script.lua.Values;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The library `struct`, with the sizes and the byte order of x86-64. An instance reads the format of one call.
+/// Implements the Lua library `struct`, with the type sizes and the byte order of x86-64. An instance parses the
+/// format string of one call.
 final class StructLibrary {
     private static final int INTEGER_BYTES_MAX = 32;
 
@@ -18,7 +19,7 @@ final class StructLibrary {
     private int at;
     private boolean isBigEndian;
     private int alignment = 1;
-    /// The letter and the bytes of the current field.
+    /// The format letter of the current field. [#size] is the size of that field in bytes.
     private char type;
     private int size;
 
@@ -34,7 +35,7 @@ final class StructLibrary {
         library.function("size", in -> new StructLibrary(in).totalSize());
     }
 
-    /// Goes to the next field, and applies the options before it.
+    /// Advances to the next field, and applies the options that precede it. Returns false at the end of the format.
     private boolean nextField() {
         while (at < format.length()) {
             type = format.charAt(at++);
@@ -149,7 +150,7 @@ final class StructLibrary {
         return values.toArray();
     }
 
-    /// The length of `c0` is the value before it, which is no result then.
+    /// Returns the length of a `c0` field. The length is the previous value, which is removed from the results.
     private int takeLength(List<Object> values) {
         Double length = values.isEmpty() ? null : Values.asNumber(values.removeLast(), in.budget());
         if (length == null) {

@@ -10,7 +10,7 @@ import io.murmur.script.lua.Table;
 import io.murmur.script.lua.Values;
 import java.util.Arrays;
 
-/// The library `table`.
+/// Implements the Lua library `table`.
 final class TableLibrary {
     private TableLibrary() {}
 
@@ -93,7 +93,8 @@ final class TableLibrary {
         in.budget().allocate((long) Long.BYTES * length);
         Object[] values = new Object[length];
         Arrays.setAll(values, i -> table.get(i + 1));
-        // The sort of the JDK throws for an inconsistent order, which a script may give.
+        // This is a hand-written merge sort. The JDK's sort throws if the order is inconsistent, and a script may
+        // supply such an order.
         Object[] merged = new Object[length];
         for (int width = 1; width < length; width *= 2) {
             for (int start = 0; start < length; start += 2 * width) {

@@ -1,7 +1,7 @@
-/// The libraries that Redis gives to scripts, except `redis` itself. Each function counts its work and its memory, and
-/// none reaches files, processes, clocks or Java.
+/// Implements the Lua libraries that Redis offers to scripts, except `redis` itself. Each function charges its work
+/// and its memory to the budget. No function can access files, processes, clocks or Java classes.
 ///
-/// Entry class: [Libraries].
+/// Start at [Libraries].
 @NullMarked
 package io.murmur.script.library;
 

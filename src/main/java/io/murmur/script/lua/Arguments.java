@@ -2,7 +2,7 @@ package io.murmur.script.lua;
 
 import java.util.Arrays;
 
-/// The arguments of a [Builtin], counted from 0, with the checks and conversions of Lua.
+/// The arguments of a call of a [Builtin], indexed from 0. The accessors apply Lua's type checks and conversions.
 public final class Arguments {
     private final Interpreter lua;
     private final String function;
@@ -26,12 +26,12 @@ public final class Arguments {
         return values.length;
     }
 
-    /// The argument; nil if it is missing.
+    /// Returns an argument, or nil if it is missing.
     public Object at(int index) {
         return Values.at(values, index);
     }
 
-    /// Whether the argument is there and not nil.
+    /// Returns whether an argument is present and not nil.
     public boolean has(int index) {
         return !Values.isNil(at(index));
     }
@@ -40,7 +40,7 @@ public final class Arguments {
         return Arrays.copyOfRange(values, Math.min(index, values.length), values.length);
     }
 
-    /// An argument of any type that must be there.
+    /// Returns a required argument of any type.
     public Object any(int index) {
         require(index < values.length, index, "value expected");
         return values[index];
@@ -62,7 +62,7 @@ public final class Arguments {
         return number;
     }
 
-    /// The integer nearest to the argument without its fraction.
+    /// Returns an argument as an integer. The fraction is dropped, and the result is clamped to the range of `int`.
     public int integer(int index) {
         return (int) number(index);
     }

@@ -3,12 +3,14 @@ package io.murmur.script.lua;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.WorkLimits;
 
-/// Counts what scripts use, and throws [Aborted] at a limit.
+/// Counts the steps, the memory and the nesting depth that scripts use, and throws [Aborted] when a limit is
+/// exceeded.
 ///
-/// A step is the work of one simple instruction. Memory counts when it is allocated. When half of the room is used,
-/// the interpreter finds out how much of it is garbage ([LiveValues]).
+/// A step is the work of one simple instruction. Memory is counted when it is allocated. When half of the remaining
+/// memory has been used, the interpreter measures the [LiveValues], so that garbage stops counting.
 public final class Budget {
-    /// Calls, patterns and nested data recurse on the stack of the thread. A call takes more than 1 KiB of it.
+    /// The maximum nesting depth. Calls, patterns and nested data recurse on the thread's stack, and one call takes
+    /// more than 1 KiB of it.
     public static final int DEPTH_MAX = 200;
     private static final int BYTES_PER_STEP = 16;
     static final int OBJECT_BYTES = 40;
@@ -18,9 +20,9 @@ public final class Budget {
     private final WorkLimits limits;
     private final Runnable checkTime;
     private long steps;
-    /// Beyond this step the limits of steps and time are checked.
+    /// The step count after which the step limit and the time limit are checked next.
     private long checkAt;
-    /// Beyond so many bytes the live values are measured.
+    /// The allocated size after which the live values are measured next.
     private long measureAt;
 
     private boolean wantsMeasuring;
@@ -29,21 +31,21 @@ public final class Budget {
     private int depth;
     private int objects;
 
-    /// @param checkTime is called every so many steps, and throws [Aborted] when the script has run for too long
+    /// @param checkTime is called periodically, and throws [Aborted] if the script has exceeded its time limit
     public Budget(WorkLimits limits, Runnable checkTime) {
         this.limits = limits;
         this.checkTime = checkTime;
         startBatch();
     }
 
-    /// Starts a command or a transaction, whose scripts share the steps.
+    /// Starts a command or a transaction. All its scripts share one step limit.
     public void startBatch() {
         steps = 0;
         checkAt = Math.min(STEPS_PER_CHECK, limits.scriptSteps());
         retainedBytes = 0;
     }
 
-    /// Starts a script. The values of the script before it are garbage.
+    /// Starts a script. The values of the previous script no longer count, except for its reply.
     public void startScript() {
         bytes = retainedBytes;
         measured(0);
@@ -70,15 +72,16 @@ public final class Budget {
         return wantsMeasuring;
     }
 
-    /// The script holds at most `liveBytes`; the rest of what it has allocated is garbage.
+    /// Records that the script holds at most `liveBytes`. The rest of its allocations is garbage.
     void measured(long liveBytes) {
         bytes = Math.min(bytes, retainedBytes + liveBytes);
-        // Close to the limit the script is aborted, rather than measured again and again.
+        // Keep a minimum distance between measurements. Close to the limit, the script is aborted instead of being
+        // measured repeatedly.
         measureAt = bytes + Math.max((limits.scriptBytes() - bytes) / 2, limits.scriptBytes() / MEASURED_PART);
         wantsMeasuring = false;
     }
 
-    /// The live values cannot be measured now. The next allocation asks again.
+    /// Cancels a measurement that is not possible at the moment. The next allocation requests it again.
     void postponeMeasuring() {
         wantsMeasuring = false;
     }
@@ -96,14 +99,14 @@ public final class Budget {
         scan(OBJECT_BYTES + length);
     }
 
-    /// Checks that `length` more bytes fit, which the script will not keep.
+    /// Checks that a temporary allocation of `length` bytes would fit, without counting it.
     public void requireRoom(long length) {
         if (bytes + length > limits.scriptBytes()) {
             throw exceeded((limits.scriptBytes() >> 20) + " MiB of memory (murmur.commands.script-bytes-max)");
         }
     }
 
-    /// Counts an object that outlives the script: a part of its reply.
+    /// Counts an object that outlives the script because it is part of the reply.
     public void retain(long length) {
         retainedBytes += OBJECT_BYTES + length;
         allocate(length);
@@ -115,7 +118,7 @@ public final class Budget {
         return text;
     }
 
-    /// Goes one level deeper. After an error [Interpreter#call] restores the depth.
+    /// Increases the nesting depth. After an error, [Interpreter#call] restores the depth.
     public void enter() {
         if (++depth > DEPTH_MAX) {
             throw exceeded(DEPTH_MAX + " levels of nesting");
@@ -134,12 +137,13 @@ public final class Budget {
         depth = level;
     }
 
-    /// A number in place of the address of a table or a function, the same in each run.
+    /// Returns a number that stands in for the address of a table or function. Unlike an address, it is the same in
+    /// each run.
     int nextIdentity() {
         return ++objects;
     }
 
     private static Aborted exceeded(String limit) {
-        return new Aborted("TOOLARGE", "a script has passed its limit of " + limit + "; nothing was done");
+        return new Aborted("TOOLARGE", "a script has exceeded its limit of " + limit + "; nothing was done");
     }
 }

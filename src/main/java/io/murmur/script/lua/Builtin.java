@@ -2,17 +2,17 @@ package io.murmur.script.lua;
 
 import java.util.function.Function;
 
-/// A function written in Java.
+/// A Lua function that is implemented in Java.
 ///
-/// @param name for messages about its arguments
-/// @param heldBytes the memory that `body` keeps between its calls
+/// @param name the name that appears in errors about its arguments
+/// @param heldBytes the memory that `body` keeps between calls
 public record Builtin(String name, Function<Arguments, Object[]> body, int identity, long heldBytes)
         implements Callable {
     public Builtin(String name, Function<Arguments, Object[]> body, Budget budget) {
         this(name, body, budget.nextIdentity(), 0);
     }
 
-    /// A function that keeps `heldBytes` between its calls.
+    /// Creates a function that keeps `heldBytes` of memory between calls.
     public static Builtin holding(long heldBytes, String name, Function<Arguments, Object[]> body, Budget budget) {
         return new Builtin(name, body, budget.nextIdentity(), heldBytes);
     }

@@ -1,7 +1,7 @@
 package io.murmur.script.lua;
 
-/// A function as a value of Lua.
+/// A Lua value of the type function.
 public sealed interface Callable permits Builtin, Closure {
-    /// The number that stands for its address.
+    /// Returns the number that stands in for the address of the function.
     int identity();
 }

@@ -1,6 +1,6 @@
 package io.murmur.script.lua;
 
-/// A function written in Lua, with the variables of enclosing functions that it uses.
+/// A function written in Lua, together with the variables that it captures from enclosing functions.
 final class Closure implements Callable {
     private static final int UPVALUE_BYTES = 72;
 
@@ -15,7 +15,7 @@ final class Closure implements Callable {
         this.identity = budget.nextIdentity();
     }
 
-    /// Adds the values that it refers to, and returns its own size.
+    /// Adds the values that this closure refers to, and returns its own size in bytes.
     long addContentTo(LiveValues live) {
         live.add(code);
         for (Upvalue upvalue : upvalues) {
@@ -29,7 +29,7 @@ final class Closure implements Callable {
         return identity;
     }
 
-    /// A captured variable. It stays in its register until its block ends.
+    /// A captured variable. It stays in its register until its block ends, and is then moved into this object.
     static final class Upvalue {
         private Object[] registers;
         private int index;

@@ -10,7 +10,8 @@ import org.luaj.vm2.LuaString;
 import org.luaj.vm2.LuaValue;
 import org.luaj.vm2.Prototype;
 
-/// A compiled function: the instructions of LuaJ, which are those of Lua 5.2, and its constants as [Values]. Immutable.
+/// An immutable compiled function. It consists of LuaJ instructions, which are those of Lua 5.2, and of constants
+/// converted to [Values].
 public final class Code {
     final Prototype prototype;
     final String sourceName;
@@ -37,7 +38,8 @@ public final class Code {
         };
     }
 
-    /// Names the variable that `register` holds at instruction `at`, for an error; null if it holds none.
+    /// Describes the variable that `register` holds at instruction `at`, for an error message. Returns null if the
+    /// register holds no variable.
     @Nullable
     String variableIn(int register, int at, Budget budget) {
         budget.work(at + (long) prototype.locvars.length);

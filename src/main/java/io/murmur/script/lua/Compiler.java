@@ -7,28 +7,28 @@ import org.luaj.vm2.LuaError;
 import org.luaj.vm2.compiler.LuaC;
 import org.luaj.vm2.lib.jse.JseMathLib;
 
-/// Compiles source text with LuaJ. Precompiled code is never loaded.
+/// Compiles Lua source code with LuaJ. Precompiled bytecode is never loaded.
 public final class Compiler {
     public static final int SOURCE_BYTES_MAX = 256 << 10;
     private static final int STEPS_AT_LEAST = 1_000;
     private static final int STEPS_PER_BYTE = 12;
     private static final int BYTES_PER_BYTE = 32;
 
-    /// LuaJ walks lists of jumps and labels, and chains of strings with equal hashes: at worst all of them for each
-    /// one.
+    /// Matches the constructs that can make compilation take quadratic time. LuaJ keeps jumps, labels, and strings
+    /// with equal hashes in lists, and in the worst case scans a whole list for each of them.
     private static final Pattern LISTED = Pattern.compile("(?:and|or|elseif|break|goto)\\b|::|[\"'][^\"'\n]{32}");
 
     static {
-        // Until this library exists, LuaJ folds constants such as 2^0.5 with an approximation.
+        // LuaJ folds constants such as 2^0.5 with an approximation, unless this library has been instantiated.
         var _ = new JseMathLib();
     }
 
     private Compiler() {}
 
-    /// Compiles a chunk.
+    /// Compiles a chunk of source code.
     ///
-    /// @param name of the source, in errors
-    /// @throws ScriptError when the source is not valid
+    /// @param name the name of the source in error messages
+    /// @throws ScriptError if the source code is invalid
     public static Code compile(byte[] source, String name, Budget budget) {
         if (source.length > SOURCE_BYTES_MAX) {
             throw ScriptError.of(name + ": source is longer than " + SOURCE_BYTES_MAX + " bytes");
@@ -39,7 +39,7 @@ public final class Compiler {
         try {
             return new Code(LuaC.instance.compile(new ByteArrayInputStream(source), "="), name);
         } catch (LuaError invalid) {
-            // LuaJ shows a token by its number, and by the character with that number.
+            // LuaJ reports a token as its number plus the character with that number. Make the message readable.
             String message = String.valueOf(invalid.getMessage())
                     .replaceFirst("symbol \\d+ \\(([!-~])\\)$", "symbol near '$1'")
                     .replaceFirst("(?s)symbol \\d+ .*", "symbol");
@@ -47,7 +47,7 @@ public final class Compiler {
         } catch (NumberFormatException _) {
             throw ScriptError.of(name + ": malformed number");
         } catch (IOException | IndexOutOfBoundsException | NullPointerException | StackOverflowError _) {
-            // LuaJ leaves some of its limits unchecked, such as the number of variables in an assignment.
+            // LuaJ does not check some of its limits, such as the number of variables in an assignment.
             throw ScriptError.of(name + ": source is not valid or too complex");
         }
     }

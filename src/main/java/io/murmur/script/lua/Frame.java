@@ -9,13 +9,14 @@ import org.jspecify.annotations.Nullable;
 import org.luaj.vm2.Lua;
 import org.luaj.vm2.Upvaldesc;
 
-/// One call of a function written in Lua: its registers, and the loop over its instructions.
+/// One call of a function written in Lua. It holds the registers of the call, and executes its instructions.
 ///
-/// `a`, `b` and `c` are the operands of an instruction, as in Lua's own description of them. An operand that counts
-/// values is one more than their number, and 0 for all that the instruction before has left.
+/// `a`, `b` and `c` are the operands of an instruction, named as in Lua's own description of its bytecode. An operand
+/// that counts values holds their number plus one. The operand 0 means all values that the previous instruction
+/// produced.
 final class Frame {
     private static final Object[] NONE = {};
-    /// In the order of the opcodes.
+    /// The metamethod names of the arithmetic operators, in the order of their opcodes.
     private static final List<String> ARITHMETIC_EVENTS =
             List.of("__add", "__sub", "__mul", "__div", "__mod", "__pow", "__unm");
 
@@ -27,7 +28,8 @@ final class Frame {
     private final Object[] registers;
     private @Nullable Upvalue @Nullable [] captured;
     private int next;
-    /// The results of a call or of `...` whose number is open, and the register where they would start.
+    /// The results of a call or of `...` whose number is not fixed. [#pendingAt] is the register at which they
+    /// would start.
     private Object[] pending = NONE;
     private int pendingAt;
     private @Nullable Closure tailCall;
@@ -58,13 +60,13 @@ final class Frame {
         }
     }
 
-    /// The function that takes the place of this one after [#run], or null.
+    /// Returns the function to call in place of this one after [#run], or null if there is no tail call.
     @Nullable
     Closure tailCall() {
         return tailCall;
     }
 
-    /// Returns the results, or the arguments for [#tailCall].
+    /// Executes the function. Returns its results, or the arguments for [#tailCall].
     Object[] run() {
         int[] instructions = code.prototype.code;
         while (true) {
@@ -213,7 +215,7 @@ final class Frame {
         throw wrongType("index", code.upvalue(index), value);
     }
 
-    /// A size in an instruction has three bits of mantissa, and an exponent above them.
+    /// Decodes a table size in an instruction. It has three bits of mantissa, and an exponent in the higher bits.
     private static int decodeSize(int encoded) {
         return encoded < 8 ? encoded : ((encoded & 7) + 8) << ((encoded >> 3) - 1);
     }
@@ -264,7 +266,7 @@ final class Frame {
         };
     }
 
-    /// Works from the right, and joins neighboring strings and numbers at once.
+    /// Concatenates a range of registers from right to left. Adjacent strings and numbers are joined in one step.
     private Object concatenate(int first, int last) {
         int end = last;
         while (end > first) {
@@ -359,7 +361,7 @@ final class Frame {
         return upvalue;
     }
 
-    /// Moves captured variables out of the registers from `first` on.
+    /// Closes the captured variables in the registers from `first` onwards, by moving them out of those registers.
     void closeFrom(int first) {
         if (captured == null) {
             return;

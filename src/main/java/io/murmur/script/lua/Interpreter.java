@@ -5,23 +5,24 @@ import static io.murmur.script.lua.Values.NIL;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Calls functions, and applies the operations that consult metatables. [Frame] runs the instructions.
+/// Calls Lua functions, and implements the operations that consult metatables. [Frame] executes the instructions.
 public final class Interpreter {
     private static final Object[] NO_ARGUMENTS = {};
     private static final List<String> PROTECTED_CALLS = List.of("pcall", "xpcall");
     private static final int STEPS_PER_REFERENCE = 4;
     private static final int CALL_STEPS = 3;
-    /// The JVM takes microseconds to pass an exception through compiled methods.
+    /// The cost of unwinding one call. The JVM takes microseconds to pass an exception through compiled methods.
     private static final int UNWIND_STEPS = 400;
     private static final int METATABLE_CHAIN_MAX = 100;
 
     private final Budget budget;
     private final Table globals;
     private final Table stringMetatable;
-    /// The running functions by depth; null for those written in Java.
+    /// The frames of the running functions, indexed by depth. The entry of a [Builtin] is null.
     private final @Nullable Frame[] frames = new Frame[Budget.DEPTH_MAX];
 
-    /// What was called at each depth, and with which arguments. The stack of Java keeps both after a tail call.
+    /// The function that was called at each depth. [#given] has its arguments. Both count as live, because the Java
+    /// stack keeps them even after a tail call.
     private final Object[] callees = new Object[Budget.DEPTH_MAX];
 
     private final Object[][] given = new Object[Budget.DEPTH_MAX][];
@@ -44,7 +45,7 @@ public final class Interpreter {
         return stringMetatable;
     }
 
-    /// Makes a function of a compiled chunk.
+    /// Turns a compiled chunk into a function.
     public Callable load(Code chunk) {
         return new Closure(chunk, new Closure.Upvalue[] {new Closure.Upvalue(Values.of(globals), 0)}, budget);
     }
@@ -104,10 +105,10 @@ public final class Interpreter {
         }
     }
 
-    /// Tells the budget how much memory the script still holds. Called between two instructions.
+    /// Reports to the budget how much memory the script still holds. Called between two instructions.
     void measure() {
         for (int depth = 0; depth < budget.depth(); depth++) {
-            // Functions such as gsub keep values that no table or register has.
+            // Do not measure inside a builtin. Functions such as gsub hold values that are in no table or register.
             if (callees[depth] instanceof Builtin builtin && !PROTECTED_CALLS.contains(builtin.name())) {
                 budget.postponeMeasuring();
                 budget.work(depth);
@@ -128,7 +129,8 @@ public final class Interpreter {
         budget.work(STEPS_PER_REFERENCE * live.references());
     }
 
-    /// What `error` puts before a message: source and line of the caller `level` calls up, if it is written in Lua.
+    /// Returns the prefix that `error` adds to a message: the source and line of the caller `level` calls up. The
+    /// prefix is empty unless that caller is written in Lua.
     public String where(int level) {
         Frame frame = level > 0 && level < budget.depth() ? frames[budget.depth() - 1 - level] : null;
         return frame == null ? "" : frame.position() + ": ";
@@ -141,13 +143,13 @@ public final class Interpreter {
         return value instanceof String ? stringMetatable : null;
     }
 
-    /// The field `event` in the metatable of `value`, or nil.
+    /// Returns the field `event` of the metatable of `value`, or nil.
     public Object metamethod(Object value, String event) {
         Table metatable = metatableOf(value);
         return metatable == null ? NIL : metatable.get(event);
     }
 
-    /// `container[key]`.
+    /// Evaluates `container[key]`, with metamethods.
     public Object get(Object container, Object key) {
         Object current = container;
         for (int i = 0; i < METATABLE_CHAIN_MAX; i++) {
@@ -200,7 +202,7 @@ public final class Interpreter {
         return !Values.isNil(handler) && Values.isTrue(apply(handler, left, right));
     }
 
-    /// `left < right`, or `left <= right`. Strings are compared by their bytes.
+    /// Evaluates `left < right`, or `left <= right` if `orEqual` is true. Strings are compared by their bytes.
     public boolean isLess(Object left, Object right, boolean orEqual) {
         if (left instanceof Double x && right instanceof Double y) {
             return orEqual ? x <= y : x < y;
@@ -231,7 +233,7 @@ public final class Interpreter {
         return Values.areEqual(handler, metamethod(right, event), budget) ? handler : NIL;
     }
 
-    /// The metamethod of the left operand, else that of the right one, else nil.
+    /// Returns the metamethod of the left operand if it has one, and otherwise that of the right operand, or nil.
     Object eitherMetamethod(Object left, Object right, String event) {
         Object handler = metamethod(left, event);
         return Values.isNil(handler) ? metamethod(right, event) : handler;

@@ -5,15 +5,16 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
 
-/// Adds up the memory of the values that a script can still reach, by the same estimates as [Budget]. Mutable.
+/// Adds up the memory of the values that a script can still reach, with the same estimates as [Budget]. Use one
+/// instance per measurement.
 final class LiveValues {
-    /// A shorter string counts once for each reference to it, which is cheaper than to remember it.
+    /// A shorter string is counted once per reference, which is cheaper than tracking whether it has been seen.
     private static final int SHARED_LENGTH_MIN = 64;
 
-    /// An instruction and its line number.
+    /// The size of one instruction with its line number.
     private static final int INSTRUCTION_BYTES = 8;
 
-    /// A compiled function without its instructions and constants.
+    /// The size of a compiled function without its instructions and constants.
     private static final int CODE_BYTES = 400;
 
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -36,7 +37,7 @@ final class LiveValues {
         }
     }
 
-    /// The memory of all values that were added, and of all that they refer to.
+    /// Returns the total size of the added values and of everything that they refer to.
     long bytes() {
         while (!open.isEmpty()) {
             long own = contentOf(open.removeLast());
@@ -45,12 +46,12 @@ final class LiveValues {
         return bytes;
     }
 
-    /// How many references were followed.
+    /// Returns the number of references that were followed.
     long references() {
         return references;
     }
 
-    /// Adds what an object refers to, and returns its own size.
+    /// Adds the values that an object refers to, and returns its own size.
     private long contentOf(Object object) {
         if (object instanceof Table table) {
             return table.addContentTo(this);

@@ -7,9 +7,9 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Numbers as text and as integers, with the results that C gives Redis on x86-64.
+/// Converts Lua numbers to and from text and integers. The results match those of the C code of Redis on x86-64.
 public final class Numbers {
-    /// Significant digits of `tostring`.
+    /// The number of significant digits that `tostring` prints.
     public static final int DIGITS = 14;
     private static final int CONVERSION_STEPS = 80;
     private static final int EXACT_DIGITS_MAX = 18;
@@ -19,12 +19,12 @@ public final class Numbers {
 
     private Numbers() {}
 
-    /// Drops the fraction. What does not fit becomes the least integer.
+    /// Converts to an integer by dropping the fraction. A number that does not fit becomes `Long.MIN_VALUE`.
     public static long toLong(double number) {
         return number < 0x1p63 ? (long) number : Long.MIN_VALUE;
     }
 
-    /// As [#toLong], for 64 bits without a sign.
+    /// Converts like [#toLong], but to an unsigned 64-bit integer.
     public static long toUnsigned(double number) {
         return number >= 0x1p63 ? toLong(number - 0x1p63) ^ Long.MIN_VALUE : toLong(number);
     }
@@ -37,13 +37,14 @@ public final class Numbers {
         return letter == ' ' || (letter >= '\t' && letter <= '\r');
     }
 
-    /// The part of `text` that a function of C sees.
+    /// Returns the part of `text` before the first zero byte, which is the part that a C function sees.
     public static String beforeZero(String text) {
         int zero = text.indexOf(0);
         return zero < 0 ? text : text.substring(0, zero);
     }
 
-    /// The part of `text` that C parses as a number. [String#strip] would remove more kinds of spaces.
+    /// Returns the part of `text` that C parses as a number. [String#strip] would remove more kinds of whitespace
+    /// than C does.
     public static String trimmed(String text) {
         String seen = beforeZero(text);
         int from = 0;
@@ -57,12 +58,12 @@ public final class Numbers {
         return seen.substring(from, to);
     }
 
-    /// `pow` of C. Where it gives 1 for the bases 1 and -1, [Math#pow] gives NaN.
+    /// Computes `pow` as C does. For the bases 1 and -1, C returns 1 in some cases where [Math#pow] returns NaN.
     public static double power(double base, double exponent) {
         return base == 1 || (base == -1 && Double.isInfinite(exponent)) ? 1 : Math.pow(base, exponent);
     }
 
-    /// The number that `text` spells, with spaces around it or without; null if it is none.
+    /// Parses a number, ignoring surrounding whitespace. Returns null if `text` is not a number.
     public static @Nullable Double parse(String text, Budget budget) {
         budget.work(2 + text.length() / 4);
         int digits = 0;
@@ -88,7 +89,7 @@ public final class Numbers {
         };
     }
 
-    /// `%g` of C with `digits` significant digits.
+    /// Formats a number like `%g` in C, with `digits` significant digits.
     public static String general(double number, int digits, Budget budget) {
         if (Math.abs(number) < 0x1p63 && number == Math.rint(number)) {
             budget.work(3);
@@ -100,9 +101,9 @@ public final class Numbers {
         return format(number, 'g', digits, false, budget);
     }
 
-    /// `%e`, `%f` or `%g` of C.
+    /// Formats a number like `%e`, `%f` or `%g` in C.
     ///
-    /// @param keepsZeros whether `%g` keeps zeros at the end, as with the flag `#`
+    /// @param keepsZeros whether `%g` keeps trailing zeros, as it does with the flag `#`
     public static String format(double number, char style, int precision, boolean keepsZeros, Budget budget) {
         if (!Double.isFinite(number)) {
             return sign(number) + (Double.isNaN(number) ? "nan" : "inf");

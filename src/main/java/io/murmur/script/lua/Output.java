@@ -1,6 +1,6 @@
 package io.murmur.script.lua;
 
-/// Builds a string, and counts its memory before it grows.
+/// A string builder that charges its memory to the [Budget] before it grows.
 public final class Output {
     private final StringBuilder text = new StringBuilder();
     private final Budget budget;
@@ -22,7 +22,7 @@ public final class Output {
         return this;
     }
 
-    /// Adds an integer of `size` bytes. Bytes beyond the eighth are zero.
+    /// Appends an integer as `size` bytes. If `size` is above eight, the additional bytes are zero.
     public Output addInteger(long bits, int size, boolean isBigEndian) {
         for (int i = 0; i < size; i++) {
             int place = isBigEndian ? size - 1 - i : i;

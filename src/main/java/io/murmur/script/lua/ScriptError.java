@@ -1,6 +1,6 @@
 package io.murmur.script.lua;
 
-/// An error of Lua: the only exception that `pcall` catches.
+/// A Lua error. It is the only exception that `pcall` catches.
 public final class ScriptError extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -9,7 +9,8 @@ public final class ScriptError extends RuntimeException {
     private boolean isOfOperation;
     private String position = "";
 
-    /// An error whose message gets the source and the line in front when it reaches a function written in Lua.
+    /// Creates an error whose message is prefixed with the source and line when it reaches a function written in
+    /// Lua.
     public ScriptError(String message) {
         this(message, true);
     }
@@ -20,12 +21,13 @@ public final class ScriptError extends RuntimeException {
         this.lacksPosition = lacksPosition;
     }
 
-    /// An error with exactly this value.
+    /// Creates an error with exactly this value, without a position prefix.
     public static ScriptError of(Object value) {
         return new ScriptError(value, false);
     }
 
-    /// An error of an operator. As in Lua, its message gets no position if a [Builtin] has applied the operator.
+    /// Creates an error of an operator. As in Lua, the message gets no position if a [Builtin] has applied the
+    /// operator.
     static ScriptError ofOperation(String message) {
         ScriptError error = new ScriptError(message);
         error.isOfOperation = true;
@@ -36,7 +38,8 @@ public final class ScriptError extends RuntimeException {
         return value;
     }
 
-    /// Source and line where it was raised; empty if no function written in Lua was running.
+    /// Returns the source and line at which the error was raised. The result is empty if no function written in Lua
+    /// was running.
     public String position() {
         return position;
     }

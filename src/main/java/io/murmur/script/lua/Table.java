@@ -6,25 +6,28 @@ import java.util.Arrays;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// A table of Lua: an array for the keys from 1 on, and a hash table in order of insertion for the others.
+/// A Lua table. Consecutive integer keys from 1 are stored in an array, and all other keys in a hash table that keeps
+/// insertion order.
 ///
-/// When the hash table is full, the array gets the greatest power of two of which more than half is used. Lua has the
-/// same rule, and the length of a table with holes depends on it.
+/// When the hash table is full, the array is resized to the greatest power of two at which more than half of its
+/// slots are used. Lua has the same rule, and the length of a table with holes depends on it.
 public final class Table {
     private static final Object[] NO_VALUES = {};
     private static final int[] NO_LINKS = {};
     private static final int TABLE_BYTES = 40;
-    /// A reference and a boxed number.
+    /// The size of an array slot: a reference and a boxed number.
     private static final int SLOT_BYTES = 28;
     private static final int ENTRY_BYTES = 64;
 
     private final Budget budget;
     private final int identity;
     private Object[] array = NO_VALUES;
-    /// A removed entry keeps its key until the next resize, so a traversal can go on behind it.
+    /// The keys of the hash table. A removed entry keeps its key until the next resize, so that a traversal can
+    /// continue after it.
     private Object[] keys = NO_VALUES;
     private Object[] values = NO_VALUES;
-    /// The first entry of each bucket and the successor of each entry, counted from 1; 0 ends a chain.
+    /// The first entry of each bucket. [#successors] has the next entry of each entry. Entries are numbered from 1,
+    /// and 0 ends a chain.
     private int[] buckets = NO_LINKS;
     private int[] successors = NO_LINKS;
     private int entries;
@@ -35,7 +38,7 @@ public final class Table {
         this(budget, 0, 0);
     }
 
-    /// A table with room for `slots` elements and `fields` other keys.
+    /// Creates a table with capacity for `slots` array elements and `fields` other keys.
     public Table(Budget budget, int slots, int fields) {
         this.budget = budget;
         this.identity = budget.nextIdentity();
@@ -62,7 +65,7 @@ public final class Table {
         put(Double.valueOf(index), value);
     }
 
-    /// Sets a key; nil removes it.
+    /// Sets the value of a key. The value nil removes the key.
     public void put(Object key, Object value) {
         requireWritable();
         if (Values.isNil(key) || (key instanceof Double number && number.isNaN())) {
@@ -71,7 +74,8 @@ public final class Table {
         define(key, value);
     }
 
-    /// Sets a key, even in a read-only table. Not for what scripts ask for.
+    /// Sets the value of a key, even in a read-only table. This method is for setup code, and must not be reachable
+    /// from scripts.
     public void define(Object key, Object value) {
         int index = indexOf(key);
         if (index > 0 && index <= array.length) {
@@ -103,7 +107,7 @@ public final class Table {
         define(name, new Builtin(name, body, budget));
     }
 
-    /// The key as a positive integer; 0 if it is none.
+    /// Returns the key as a positive integer, or 0 if it is not a positive integer.
     public static int indexOf(Object key) {
         return key instanceof Double number && number > 0 && number == number.intValue() ? number.intValue() : 0;
     }
@@ -139,7 +143,8 @@ public final class Table {
                 fields++;
             }
         }
-        // Without spare entries a table whose keys come and go would be resized for each of them.
+        // Reserve spare entries. Otherwise a table whose keys are often added and removed would be resized for each
+        // new key.
         int spare = fields <= entries ? (fields + array.length / 16) / 4 : 0;
         budget.work(8 + array.length / 4);
         for (int i = 0; i < array.length; i++) {
@@ -161,12 +166,12 @@ public final class Table {
         resize(slots, fields - inArray + spare);
     }
 
-    /// The exponent of the least power of two that is not below `number`; 32 for 0.
+    /// Returns the exponent of the smallest power of two that is at least `number`. Returns 32 for 0.
     private static int powerOf(int number) {
         return Integer.SIZE - Integer.numberOfLeadingZeros(number - 1);
     }
 
-    /// Adds the values that it refers to, and returns its own size.
+    /// Adds the values that this table refers to, and returns its own size in bytes.
     long addContentTo(LiveValues live) {
         live.addAll(array);
         for (int i = 0; i < entries; i++) {
@@ -217,7 +222,7 @@ public final class Table {
         }
     }
 
-    /// The operator `#`: an index with a value whose successor has none, or 0.
+    /// Evaluates the operator `#`. The result is an index that has a value while the next index has none, or 0.
     public int length() {
         int present = 0;
         int absent = array.length;
@@ -241,7 +246,8 @@ public final class Table {
         return present;
     }
 
-    /// The first position from `from` on that has a value; -1 if there is none. Positions start at 0.
+    /// Returns the first position at or after `from` that has a value, or -1 if there is none. Positions start at
+    /// 0.
     public int seek(int from) {
         int end = array.length + entries;
         int position = from;
@@ -260,7 +266,7 @@ public final class Table {
         return position < array.length ? array[position] : values[position - array.length];
     }
 
-    /// The function `next`: the key and the value behind `key`, or nil.
+    /// Implements the function `next`. Returns the key and the value that follow `key`, or nil at the end.
     public Object[] next(Object key) {
         int from = indexOf(key);
         if (!Values.isNil(key) && (from == 0 || from > array.length)) {
@@ -287,7 +293,7 @@ public final class Table {
         metatable = table;
     }
 
-    /// Makes this table and all that it leads to read-only, so that scripts can share them.
+    /// Makes this table and all tables reachable from it read-only, so that scripts can share them.
     public void freeze() {
         if (isReadOnly) {
             return;

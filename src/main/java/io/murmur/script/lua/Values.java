@@ -3,13 +3,13 @@ package io.murmur.script.lua;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/// The values of Lua are [#NIL], `Boolean`, `Double`, `String` (one character for each byte), [Table], [Callable] and
-/// [#JSON_NULL].
+/// Helper methods for Lua values. A Lua value is represented as [#NIL], `Boolean`, `Double`, `String` (one character
+/// per byte), [Table], [Callable] or [#JSON_NULL].
 public final class Values {
     public static final Object NIL = Constant.NIL;
-    /// `cjson.null`, the only userdata.
+    /// The value `cjson.null`, which is the only userdata value.
     public static final Object JSON_NULL = Constant.JSON_NULL;
-    /// Maximum number of arguments or results of a call, as in Redis.
+    /// The maximum number of arguments or results of a call, as in Redis.
     public static final int COUNT_MAX = 8_000;
 
     enum Constant {
@@ -19,12 +19,12 @@ public final class Values {
 
     private Values() {}
 
-    /// The arguments or results of a call.
+    /// Returns an array of values, for use as the arguments or results of a call.
     public static Object[] of(Object... values) {
         return values;
     }
 
-    /// The value at `index`; nil behind the last.
+    /// Returns the value at `index`, or nil if the array is shorter.
     public static Object at(Object[] values, int index) {
         return index < values.length ? values[index] : NIL;
     }
@@ -44,7 +44,7 @@ public final class Values {
         return value instanceof Boolean truth ? truth : !isNil(value);
     }
 
-    /// Equality without metamethods.
+    /// Compares two values for equality, without metamethods.
     public static boolean areEqual(Object left, Object right, Budget budget) {
         if (left instanceof Double number) {
             return right instanceof Double other && number.doubleValue() == other.doubleValue();
@@ -67,7 +67,7 @@ public final class Values {
         };
     }
 
-    /// A string, or a number as a string; null for other values.
+    /// Returns a string unchanged, and converts a number to a string. Returns null for other values.
     public static @Nullable String asText(Object value, Budget budget) {
         if (value instanceof Double number) {
             return budget.counted(Numbers.general(number, Numbers.DIGITS, budget));
@@ -75,7 +75,7 @@ public final class Values {
         return value instanceof String text ? text : null;
     }
 
-    /// A number, or the number that a string spells; null for other values.
+    /// Returns a number unchanged, and parses a string as a number. Returns null if the value cannot be converted.
     public static @Nullable Double asNumber(Object value, Budget budget) {
         if (value instanceof Double number) {
             return number;
