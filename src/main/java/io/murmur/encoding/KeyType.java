@@ -1,10 +1,10 @@
 package io.murmur.encoding;
 
-/// The data type of a key as its readers see it.
+/// The data type of a key, as clients see it.
 public enum KeyType {
     /// A single value, or a counter.
     STRING,
-    /// Members without an order. If a member is added and removed concurrently, the addition wins.
+    /// An unordered set of members. If a member is added and removed concurrently, the addition wins.
     SET,
     /// Fields, each with its own value.
     HASH,

@@ -1,5 +1,5 @@
-/// Data types of Redis and their encodings, which both replication models use: the payloads of `DUMP` and `RESTORE` in
-/// `rdb`, and HyperLogLog sketches in `hyperloglog`.
+/// Contains the Redis data types and encodings that both replication models use. `rdb` has the payloads of `DUMP` and
+/// `RESTORE`, and `hyperloglog` has HyperLogLog sketches.
 @NullMarked
 package io.murmur.encoding;
 

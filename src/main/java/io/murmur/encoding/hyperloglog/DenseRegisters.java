@@ -2,7 +2,8 @@ package io.murmur.encoding.hyperloglog;
 
 import io.murmur.bytes.MalformedBytes;
 
-/// The dense encoding: all registers with 6 bits each, lowest bits first, as in Redis.
+/// Implements the dense encoding of a [HyperLogLog]. As in Redis, it stores every register in 6 bits, lowest bits
+/// first.
 final class DenseRegisters {
 
     private static final int BITS = 6;
@@ -23,9 +24,9 @@ final class DenseRegisters {
         return packed;
     }
 
-    /// The registers that begin at byte `from`.
+    /// Decodes the registers that start at byte `from`.
     ///
-    /// @throws MalformedBytes when a register has an impossible value
+    /// @throws MalformedBytes if a register has an impossible value
     static byte[] unpack(byte[] packed, int from) {
         byte[] registers = new byte[HyperLogLog.REGISTERS];
         for (int i = 0; i < registers.length; i++) {
@@ -45,7 +46,7 @@ final class DenseRegisters {
         return registers;
     }
 
-    /// Raises one of the registers that begin at byte `from`, and returns whether that was a change.
+    /// Raises one register in the packed registers that start at byte `from`. Returns whether its value changed.
     static boolean raise(byte[] packed, int from, HyperLogLog.Register register) {
         int at = from + ((register.index() * BITS) >>> 3);
         int shift = (register.index() * BITS) & 7;

@@ -4,7 +4,7 @@ package io.murmur.encoding.hyperloglog;
 /// thresholds between small and large cardinalities.
 final class Estimator {
 
-    /// 1 / (2 ln 2).
+    /// The constant 1 / (2 ln 2).
     private static final double ALPHA = 0.7213475204444817;
 
     private static final int LAST = HyperLogLog.VALUE_MAX - 1;

@@ -6,11 +6,10 @@ import io.murmur.bytes.MalformedBytes;
 import java.util.Arrays;
 import java.util.Collection;
 
-/// A HyperLogLog sketch: estimates how many distinct elements were added. Immutable; equal registers have equal
-/// bytes.
+/// An immutable HyperLogLog sketch, which estimates how many distinct elements were added to it.
 ///
-/// If few registers are not zero, they are stored as pairs of index and value. Otherwise all are stored with 6
-/// bits each (12 KiB).
+/// If few registers are nonzero, they are stored as pairs of index and value. Otherwise all registers are stored with
+/// 6 bits each (12 KiB). The encoding is canonical: sketches with equal registers have equal bytes.
 public final class HyperLogLog {
 
     /// The number of registers.
@@ -25,7 +24,7 @@ public final class HyperLogLog {
 
     private static final int SPARSE = 0;
     private static final int DENSE = 1;
-    /// The most registers that are stored as pairs. A pair takes two bytes in most cases and at most four.
+    /// The maximum number of registers that are stored as pairs. A pair usually takes two bytes, and at most four.
     private static final int PAIRS_MAX = 4_096;
 
     private static final long SEED = 0xadc83b19L;
@@ -39,7 +38,7 @@ public final class HyperLogLog {
         this.encoded = encoded;
     }
 
-    /// The sketch of these elements.
+    /// Returns the sketch of these elements.
     public static HyperLogLog ofElements(Collection<byte[]> elements) {
         byte[] registers = new byte[REGISTERS];
         for (byte[] element : elements) {
@@ -48,7 +47,8 @@ public final class HyperLogLog {
         return of(registers);
     }
 
-    /// The register that an element selects, and the value that it has at least from then on.
+    /// The register that an element maps to, and the minimum value that the register has after the element is
+    /// added.
     record Register(int index, int value) {
         static Register of(byte[] element) {
             long hash = MurmurHash64.hash(element, SEED);
@@ -56,7 +56,7 @@ public final class HyperLogLog {
             return new Register((int) hash & (REGISTERS - 1), Long.numberOfTrailingZeros(rest) + 1);
         }
 
-        /// Returns whether that was a change.
+        /// Raises the register to this value, and returns whether it changed.
         boolean raise(byte[] registers) {
             boolean rises = registers[index] < value;
             if (rises) {
@@ -66,7 +66,7 @@ public final class HyperLogLog {
         }
     }
 
-    /// The union of these sketches.
+    /// Returns the union of these sketches.
     public static HyperLogLog union(Collection<HyperLogLog> all) {
         if (all.size() == 1) {
             return all.iterator().next();
@@ -78,7 +78,7 @@ public final class HyperLogLog {
         return of(registers);
     }
 
-    /// The sketch with these registers, each at most [#VALUE_MAX].
+    /// Creates a sketch from its registers. No register may exceed [#VALUE_MAX].
     static HyperLogLog of(byte[] registers) {
         int pairs = 0;
         for (byte register : registers) {
@@ -106,7 +106,7 @@ public final class HyperLogLog {
         return registers;
     }
 
-    /// Raises each of `registers` to the value in this sketch if that is greater.
+    /// Raises each of `registers` to the corresponding value in this sketch, if that value is greater.
     private void raise(byte[] registers) {
         BytesReader in = new BytesReader(encoded);
         if (in.u8() == DENSE) {
@@ -124,19 +124,19 @@ public final class HyperLogLog {
         }
     }
 
-    /// Appends the encoded form, which contains its own length.
+    /// Appends the encoded form, which is self-delimiting.
     public void writeTo(BytesWriter out) {
         out.raw(encoded);
     }
 
-    /// The size of the encoded form in bytes.
+    /// Returns the size of the encoded form in bytes.
     public int length() {
         return encoded.length;
     }
 
-    /// Reads what [#writeTo] has written.
+    /// Decodes a sketch that [#writeTo] has written.
     ///
-    /// @throws MalformedBytes when the bytes are not a valid sketch
+    /// @throws MalformedBytes if the bytes are not a valid sketch
     public static HyperLogLog readFrom(BytesReader in) {
         int form = in.u8();
         return switch (form) {
@@ -172,7 +172,7 @@ public final class HyperLogLog {
         return new HyperLogLog(out.toByteArray());
     }
 
-    /// Whether adding the elements of `other` would leave this sketch unchanged.
+    /// Returns whether adding the elements of `other` would leave this sketch unchanged.
     public boolean includes(HyperLogLog other) {
         byte[] raised = registers();
         byte[] own = raised.clone();
@@ -180,7 +180,7 @@ public final class HyperLogLog {
         return Arrays.equals(own, raised);
     }
 
-    /// The estimated number of distinct elements; the standard error is 0.81 %.
+    /// Estimates the number of distinct elements. The standard error is 0.81 %.
     public long estimate() {
         return Estimator.estimate(registers());
     }

@@ -7,8 +7,9 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The encoding of a HyperLogLog in Redis, which clients read with `GET` and write back with `SET`. It holds `HYLL`,
-/// the encoding type, three unused bytes, the cached cardinality in eight bytes, and the registers.
+/// Converts a [HyperLogLog] to and from the string format of Redis, which clients can read with `GET` and write back
+/// with `SET`. The string consists of `HYLL`, the encoding type, three unused bytes, the cached cardinality in eight
+/// bytes, and the registers.
 public final class RedisForm {
 
     private static final byte[] MAGIC = "HYLL".getBytes(StandardCharsets.ISO_8859_1);
@@ -22,7 +23,7 @@ public final class RedisForm {
 
     private RedisForm() {}
 
-    /// The dense encoding. The cached cardinality is marked as outdated.
+    /// Encodes a sketch in the dense encoding. The cached cardinality is marked as stale.
     public static byte[] write(HyperLogLog registers) {
         return withHeader(DENSE, DenseRegisters.pack(registers.registers()));
     }
@@ -35,7 +36,7 @@ public final class RedisForm {
         return bytes;
     }
 
-    /// The sparse encoding while it is short, else the dense one.
+    /// Encodes a sketch in the sparse encoding if that is short enough, and otherwise in the dense encoding.
     public static byte[] writeShort(HyperLogLog registers) {
         return writeShort(registers.registers());
     }
@@ -61,9 +62,10 @@ public final class RedisForm {
         return withHeader(SPARSE, runs.toByteArray());
     }
 
-    /// Adds elements to bytes that [have a header][#hasHeader], without unpacking dense ones.
+    /// Adds elements to an encoded sketch, which must [have a header][#hasHeader]. The dense encoding is updated
+    /// without unpacking it.
     ///
-    /// @return new bytes, or `bytes` if no register changes; null if they are damaged
+    /// @return the new bytes; `bytes` itself if no register changed; or null if `bytes` is corrupt
     public static byte @Nullable [] add(byte[] bytes, List<byte[]> elements) {
         boolean isDense = bytes[FORM_AT] == DENSE;
         byte[] raised = isDense ? bytes.clone() : sparse(bytes);
@@ -81,7 +83,7 @@ public final class RedisForm {
         return !isChanged ? bytes : isDense ? raised : writeShort(raised);
     }
 
-    /// Whether the bytes begin as a HyperLogLog of their length does.
+    /// Returns whether the bytes start with a valid header that matches their length.
     public static boolean hasHeader(byte[] bytes) {
         return bytes.length >= HEADER_BYTES
                 && Arrays.equals(MAGIC, 0, MAGIC.length, bytes, 0, MAGIC.length)
@@ -89,7 +91,7 @@ public final class RedisForm {
                         || (bytes[FORM_AT] == DENSE && bytes.length == HEADER_BYTES + HyperLogLog.PACKED_BYTES));
     }
 
-    /// Reads either encoding; null if the bytes are not a HyperLogLog.
+    /// Decodes either encoding. Returns null if the bytes are not a HyperLogLog.
     public static @Nullable HyperLogLog read(byte[] bytes) {
         if (!hasHeader(bytes)) {
             return null;
@@ -102,8 +104,8 @@ public final class RedisForm {
         }
     }
 
-    /// Reads the sparse encoding, a list of runs: `00zzzzzz` and `01zzzzzz zzzzzzzz` stand for z + 1 zeros, `1vvvvvnn`
-    /// stands for n + 1 registers of value v + 1.
+    /// Decodes the sparse encoding, which is a list of runs. `00zzzzzz` and `01zzzzzz zzzzzzzz` stand for z + 1
+    /// zeros. `1vvvvvnn` stands for n + 1 registers with the value v + 1.
     private static byte @Nullable [] sparse(byte[] bytes) {
         byte[] registers = new byte[HyperLogLog.REGISTERS];
         int index = 0;

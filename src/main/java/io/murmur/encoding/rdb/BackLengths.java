@@ -5,20 +5,22 @@ import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Converts between the two forms of the length that follows a [Listpack] entry.
+/// Converts between the two encodings of the back length, which is the length field that follows each [Listpack]
+/// entry.
 ///
 /// Before Redis 8.8 and Valkey 9.1, the lengths 16,383, 2,097,151 and 268,435,455 were padded with a zero byte. The
-/// format version did not change. A server computes where the next entry begins, so it crashes on the other form.
-/// No form suits both: a long string has only one encoding in a listpack, and a stream consists of listpacks.
+/// padding was removed without a change of the format version. A server computes where the next entry begins, so it
+/// crashes on the encoding that it does not expect. The problem cannot be avoided: a stream consists of listpacks,
+/// and a long string has only one encoding in a listpack.
 ///
-/// Murmur reads both forms. [DumpWriter] writes the padded one, and uses listpacks only for streams.
+/// Murmur reads both encodings. [DumpWriter] writes the padded one, and uses listpacks only for streams.
 public final class BackLengths {
 
     private static final DumpLimits UNLIMITED = new DumpLimits(Long.MAX_VALUE, Integer.MAX_VALUE);
 
     private BackLengths() {}
 
-    /// Whether a payload of [DumpWriter] has a padded length.
+    /// Returns whether a payload from [DumpWriter] contains a padded length.
     public static boolean hasPadding(byte[] payload) {
         RdbInput in = new RdbInput(payload, payload.length, UNLIMITED);
         for (long nodes = RdbType.isStream(in.type()) ? in.count() : 0; nodes > 0; nodes--) {
@@ -30,7 +32,7 @@ public final class BackLengths {
         return false;
     }
 
-    /// The same stream in the form of Redis 8.8 and Valkey 9.1.
+    /// Converts the payload of a stream to the encoding of Redis 8.8 and Valkey 9.1.
     public static byte[] withoutPadding(byte[] payload) {
         RdbInput in = new RdbInput(payload, payload.length, UNLIMITED);
         BytesWriter out = new BytesWriter(payload.length).u8(in.type());
@@ -60,7 +62,8 @@ public final class BackLengths {
         BytesWriter out = new BytesWriter(size).i32(Integer.reverseBytes(size));
         int from = Integer.BYTES;
         for (int padding : paddings) {
-            // The next byte becomes the first of the length, which is the one without the highest bit.
+            // Drop the padding. The next byte becomes the first byte of the length, so its highest bit must be
+            // cleared.
             out.raw(listpack, from, padding - from).u8(listpack[padding + 1] & 0x7F);
             from = padding + 2;
         }

@@ -2,8 +2,8 @@ package io.murmur.encoding.rdb;
 
 import io.murmur.bytes.BytesReader;
 
-/// The checksum of Redis: CRC-64 with the Jones polynomial. It processes eight bytes at a time (Kounavis and Berry, "A
-/// Systematic Approach to Building High Performance Software-based CRC Generators").
+/// Computes the checksum that Redis uses: CRC-64 with the Jones polynomial. It processes eight bytes at a time
+/// (Kounavis and Berry, "A Systematic Approach to Building High Performance Software-based CRC Generators").
 final class Crc64 {
 
     private static final long POLYNOMIAL = 0x95AC9329AC4BC9B5L;
@@ -30,15 +30,16 @@ final class Crc64 {
         return tables;
     }
 
-    /// The checksum of the first `length` bytes.
+    /// Returns the checksum of the first `length` bytes.
     static long of(byte[] bytes, int length) {
         return continued(0, bytes, 0, length);
     }
 
-    /// The checksum of two parts, from their own checksums. The first is multiplied by x for each bit of the second.
+    /// Computes the checksum of two concatenated parts from their own checksums. The first checksum is multiplied
+    /// by x once for each bit of the second part.
     static long joined(long first, long second, long secondLength) {
         long shifted = first;
-        // Bit 63 stands for 1, so this is x to the power of 8.
+        // Bit 63 represents the polynomial 1, so this value is x to the power of 8.
         long power = Long.MIN_VALUE >>> Byte.SIZE;
         for (long left = secondLength; left != 0; left >>>= 1) {
             shifted = (left & 1) == 0 ? shifted : product(shifted, power);
@@ -57,7 +58,7 @@ final class Crc64 {
         return product;
     }
 
-    /// The checksum of earlier bytes, whose checksum is `before`, and these.
+    /// Extends the checksum `before` of earlier bytes with more bytes.
     static long continued(long before, byte[] bytes, int offset, int length) {
         BytesReader in = new BytesReader(bytes, offset, length);
         long crc = before;

@@ -1,7 +1,7 @@
 package io.murmur.encoding.rdb;
 
-/// The limits for the decoded size of one payload.
+/// The limits on the decoded size of one payload.
 ///
-/// @param bytesMax the total size of all strings after decompression
-/// @param elementsMax the number of elements of a collection
+/// @param bytesMax the maximum total size of all strings after decompression
+/// @param elementsMax the maximum number of elements in a collection
 public record DumpLimits(long bytesMax, int elementsMax) {}

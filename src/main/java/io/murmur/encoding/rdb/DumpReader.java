@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the output of `DUMP` of Redis 4 and later. The bytes are untrusted: every input yields either a value within
-/// the limits or an error with the wording of Redis.
+/// Decodes the `DUMP` payloads of Redis 4 and later. The bytes are untrusted: every input yields either a value
+/// within the limits, or an error that is worded as in Redis.
 public final class DumpReader {
 
-    /// Kinds of nodes in a list of Redis 7: one long element, or a listpack.
+    /// The kind of a Redis 7 list node that holds one long element. A [#PACKED_NODE] holds a listpack.
     private static final int PLAIN_NODE = 1;
     private static final int PACKED_NODE = 2;
 
@@ -31,15 +31,18 @@ public final class DumpReader {
         this.held = takesAnyType ? new LinkedHashMap<>() : new TreeMap<>();
     }
 
-    /// The content of the payload. Any version is accepted, because newer formats have type numbers of their own.
-    /// Elements are sorted by name. Lists, streams and hashes whose fields expire count as [Content.Unserved].
+    /// Decodes a payload, with the elements sorted by name. Lists, streams and hashes with expiring fields are
+    /// returned as [Content.Unserved].
     ///
-    /// @throws MalformedBytes with the error message for the client
+    /// Any format version is accepted, because newer formats use new type numbers.
+    ///
+    /// @throws MalformedBytes if the payload is invalid or too large. Its message is the error for the client
     public static Content read(byte[] payload, DumpLimits limits) {
         return read(payload, limits, false);
     }
 
-    /// The same with these types, and with elements in the order of the payload.
+    /// Decodes a payload like [#read], but also supports lists, streams and hashes with expiring fields. Elements
+    /// keep the order that they have in the payload.
     public static Content readAnyType(byte[] payload, DumpLimits limits) {
         return read(payload, limits, true);
     }
@@ -58,12 +61,13 @@ public final class DumpReader {
         }
     }
 
-    /// Whether [#readAnyType] fails because of these limits, and not because the payload is damaged.
+    /// Returns whether [#readAnyType] fails because of these limits, and not because the payload is damaged.
     public static boolean exceeds(byte[] payload, DumpLimits limits) {
         return inputAfterReading(payload, limits).excess() != null;
     }
 
-    /// The size of the strings in a payload after decompression, as far as it can be read.
+    /// Returns the total size of the strings in a payload after decompression. For an invalid payload, only the
+    /// readable part counts.
     public static long unpackedBytes(byte[] payload, DumpLimits limits) {
         return inputAfterReading(payload, limits).unpackedBytes();
     }
@@ -74,12 +78,12 @@ public final class DumpReader {
         try {
             new DumpReader(in, true).content(length == 0 ? 0 : versionIn(payload));
         } catch (MalformedBytes _) {
-            // The input tells how far the reader got.
+            // The caller only needs to know how far the reader got, which the input records.
         }
         return in;
     }
 
-    /// Describes what a valid payload has, but its [Content] lacks.
+    /// Describes the information in a valid payload that is lost when it is decoded to [Content].
     public static List<String> losses(byte[] payload, DumpLimits limits) {
         RdbInput in = new RdbInput(payload, payload.length - DumpWriter.FOOTER_BYTES, limits);
         int type = in.type();
@@ -179,11 +183,12 @@ public final class DumpReader {
         return elements(KeyType.HASH);
     }
 
-    /// All names come first, and then all values. A listpack of values begins with the id of its template.
+    /// Reads a compact hash, which stores all names first and then all values. A listpack of values begins with the
+    /// id of its template.
     private Content compactFields(int type) {
         long form = in.count();
         if (form != HashTemplates.NAMES_PACKED && form != HashTemplates.NAMES_PLAIN) {
-            throw new MalformedBytes("field names in an unknown form");
+            throw new MalformedBytes("the field names have an unknown encoding");
         }
         PackedEntries names = form == HashTemplates.NAMES_PACKED ? new Listpack(in.bytes()) : texts(in.count());
         List<Value> fields = new ArrayList<>();
@@ -219,7 +224,7 @@ public final class DumpReader {
     private PackedEntries listNode() {
         long kind = in.count();
         if (kind != PLAIN_NODE && kind != PACKED_NODE) {
-            throw new MalformedBytes("a node of an unknown kind");
+            throw new MalformedBytes("a list node has an unknown kind");
         }
         return kind == PLAIN_NODE ? texts(1) : new Listpack(in.bytes());
     }
@@ -234,7 +239,7 @@ public final class DumpReader {
             }
         }
         if (items.isEmpty()) {
-            throw new MalformedBytes("a collection of nothing");
+            throw new MalformedBytes("the collection is empty");
         }
         return new Content.Items(items);
     }
@@ -242,7 +247,7 @@ public final class DumpReader {
     /// Encodes a score. Adding 0.0 turns -0.0 into 0.0, so that equal scores have equal bytes.
     public static Value score(double score) {
         if (Double.isNaN(score)) {
-            throw new MalformedBytes("a score that is no number");
+            throw new MalformedBytes("a score is not a number");
         }
         return Value.ofOwned(new BytesWriter(Double.BYTES)
                 .i64(Double.doubleToLongBits(score + 0.0))
@@ -251,14 +256,14 @@ public final class DumpReader {
 
     private void put(Value name, Value value) {
         if (held.put(name, value) != null) {
-            throw new MalformedBytes("an element that is there twice");
+            throw new MalformedBytes("an element occurs twice");
         }
         in.countElement();
     }
 
     private Content elements(KeyType type) {
         if (held.isEmpty()) {
-            throw new MalformedBytes("a collection of nothing");
+            throw new MalformedBytes("the collection is empty");
         }
         return new Content.Elements(type, held);
     }

@@ -7,9 +7,11 @@ import io.murmur.machine.Value;
 import java.util.Collections;
 import java.util.SequencedMap;
 
-/// Writes payloads for `RESTORE` of Redis 5 and later. Redis refuses payloads of a newer version than its own, so this
-/// writes version 9 and uses no packed encodings. [Streams][StreamWriter] need Redis 7, and hashes whose fields
-/// expire need Redis 7.4.
+/// Encodes payloads that `RESTORE` accepts in Redis 5 and later.
+///
+/// Redis rejects a payload whose version is newer than its own. This class therefore writes version 9 and avoids
+/// packed encodings. There are two exceptions: [streams][StreamWriter] need Redis 7, and hashes with expiring fields
+/// need Redis 7.4.
 public final class DumpWriter {
 
     static final int VERSION = 9;
@@ -25,12 +27,13 @@ public final class DumpWriter {
 
     private DumpWriter() {}
 
-    /// The payload for this content.
+    /// Encodes content as a payload.
     public static byte[] write(Content content) {
         return write(content, false);
     }
 
-    /// The same with the active times of a stream's consumers. A stream that has some then needs Redis 7.2.
+    /// Encodes content like [#write], but keeps the active times of a stream's consumers. A payload that contains
+    /// such times needs Redis 7.2.
     public static byte[] writeExactly(Content content) {
         return write(content, content instanceof StreamContent stream && StreamWriter.needsActiveTimes(stream));
     }
@@ -54,12 +57,12 @@ public final class DumpWriter {
         return out.size() == out.buffer().length ? out.buffer() : out.toByteArray();
     }
 
-    /// Whether the type of a payload is that of a string.
+    /// Returns whether a payload contains a string.
     public static boolean isText(byte[] payload) {
         return payload.length > 0 && payload[0] == RdbType.TEXT;
     }
 
-    /// Whether the type of a payload is that of a hash whose fields can expire.
+    /// Returns whether a payload has one of the types for hashes with expiring fields.
     public static boolean mayHaveExpiringFields(byte[] payload) {
         int type = payload.length == 0 ? -1 : payload[0] & 0xFF;
         return type >= RdbType.HASH_EXPIRING_EARLY && type <= RdbType.HASH_LISTPACK_EXPIRING;
@@ -73,7 +76,8 @@ public final class DumpWriter {
         };
     }
 
-    /// Expiry times are written as 1 plus their distance from the earliest one. 0 means that a field does not expire.
+    /// Writes a hash with expiring fields. Each expiry time is written as its distance from the earliest one, plus
+    /// 1. The value 0 means that a field does not expire.
     private static void writeExpiringHash(Content.ExpiringHash hash, BytesWriter out) {
         long earliest = Collections.min(hash.expiresAt().values());
         writeLength(hash.held().size(), out.u8(RdbType.HASH_EXPIRING).i64(Long.reverseBytes(earliest)));
@@ -110,7 +114,7 @@ public final class DumpWriter {
         out.raw(text.bytes());
     }
 
-    /// Writes an unsigned number.
+    /// Writes an unsigned number in the variable-length encoding of RDB.
     static void writeLength(long number, BytesWriter out) {
         int length = (int) number;
         if (length != number || length < 0) {
@@ -124,7 +128,7 @@ public final class DumpWriter {
         }
     }
 
-    /// The room to begin with. For a text it is exact, which avoids another copy of a long one.
+    /// Returns the initial buffer size for the payload. For a long string it is exact, which avoids another copy.
     private static int sizeOf(Content content) {
         int most = 1 + 1 + Integer.BYTES;
         return switch (content) {

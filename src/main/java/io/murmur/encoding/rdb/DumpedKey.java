@@ -4,15 +4,15 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import java.util.List;
 
-/// One key as a backup, an export or an import moves it.
+/// One key with its value, in the form in which backups, exports and imports transfer it.
 ///
-/// @param key its database and name
-/// @param expiresAt wall milliseconds, or [#NEVER]
-/// @param payload its value, as `DUMP` returns it
+/// @param key the database and the name
+/// @param expiresAt the expiry time in wall-clock milliseconds, or [#NEVER]
+/// @param payload the value in the format of `DUMP`
 /// @param siblings the other values of a leaderless string that was written concurrently, as plain bytes
 public record DumpedKey(Key key, long expiresAt, Value payload, List<Value> siblings) {
 
-    /// The expiry time of a key that has none.
+    /// The expiry time of a key that does not expire.
     public static final long NEVER = Long.MAX_VALUE;
 
     public DumpedKey {

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
-/// Reads a hash whose fields can expire, as Redis 7.4 and Valkey 9 write it. Use one instance per value.
+/// Decodes a hash with expiring fields, in the formats of Redis 7.4 and Valkey 9. Use one instance per value.
 final class ExpiringHashReader {
 
-    /// The latest expiry time that Redis can load. Valkey allows later ones, which are reduced to this.
+    /// The latest expiry time that Redis can load. Valkey allows later times, which are capped at this value.
     private static final long MILLIS_MAX = (1L << 48) - 1;
 
     private static final long VALKEY_NEVER = -1;
@@ -19,20 +19,21 @@ final class ExpiringHashReader {
     private final SequencedMap<Value, Value> held;
     private final Map<Value, Long> expiresAt = new TreeMap<>();
 
-    /// @param held an empty map, which decides the order of the fields
+    /// @param held an empty map that receives the fields. Its type determines their order
     ExpiringHashReader(RdbInput in, SequencedMap<Value, Value> held) {
         this.in = in;
         this.held = held;
     }
 
-    /// Whether a type is such a hash in a payload or file of this version.
+    /// Returns whether `type` denotes a hash with expiring fields in this format version.
     static boolean reads(int type, int version) {
         return version >= RdbType.VALKEY_VERSION
                 ? type == RdbType.VALKEY_HASH_EXPIRING
                 : type >= RdbType.HASH_EXPIRING_EARLY && type <= RdbType.HASH_LISTPACK_EXPIRING;
     }
 
-    /// Returns [Content.Elements] if no field has an expiry time. Redis keeps the type after `HPERSIST`.
+    /// Decodes the hash. The result is [Content.Elements] if no field has an expiry time, which can happen because
+    /// Redis keeps the type after `HPERSIST`.
     Content read(int type, int version) {
         if (version >= RdbType.VALKEY_VERSION) {
             readValkeyTable();
@@ -42,20 +43,21 @@ final class ExpiringHashReader {
             readTable(millis() - 1);
         } else {
             if (type == RdbType.HASH_LISTPACK_EXPIRING) {
-                // The earliest expiry time, which the listpack repeats.
+                // Skip the earliest expiry time, which is also in the listpack.
                 millis();
             }
             readPacked(new Listpack(in.bytes()));
         }
         if (held.isEmpty()) {
-            throw new MalformedBytes("a collection of nothing");
+            throw new MalformedBytes("the collection is empty");
         }
         return expiresAt.isEmpty()
                 ? new Content.Elements(KeyType.HASH, held)
                 : new Content.ExpiringHash(held, expiresAt);
     }
 
-    /// Each field follows its expiry time, which counts from `base`. 0 means that it does not expire.
+    /// Reads fields that are each preceded by their expiry time, relative to `base`. The value 0 means that a field
+    /// does not expire.
     private void readTable(long base) {
         for (long left = in.count(); left > 0; left--) {
             long distance = in.count();
@@ -92,7 +94,7 @@ final class ExpiringHashReader {
 
     private Value add(Value field, Value value) {
         if (held.put(field, value) != null) {
-            throw new MalformedBytes("an element that is there twice");
+            throw new MalformedBytes("an element occurs twice");
         }
         in.countElement();
         return field;

@@ -6,18 +6,21 @@ import io.murmur.machine.Value;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The field names that the compact hashes of a Redis 8.10 file share. Each template comes once, before the keys.
-/// This class turns a hash that refers to a template into one that has its names, as in the output of `DUMP`.
+/// Stores the hash templates of a Redis 8.10 snapshot file. A template is a list of field names that several compact
+/// hashes share. Each template appears once, before the keys.
+///
+/// This class converts a hash that refers to a template into a self-contained payload, like the output of `DUMP`.
 final class HashTemplates {
 
-    /// The names of a payload are a listpack, or a count and so many strings.
+    /// The marker for field names that are stored as a listpack. With [#NAMES_PLAIN], they are stored as a count
+    /// followed by the strings.
     static final int NAMES_PACKED = 0;
 
     static final int NAMES_PLAIN = 1;
 
     private static final int TEMPLATE_HEAP_BYTES = 128;
 
-    /// @param names encoded as in the file
+    /// @param names the field names, encoded as in the file
     private record Template(long fields, Value names) {}
 
     private final RdbFileInput in;
@@ -25,7 +28,7 @@ final class HashTemplates {
     private final Map<Long, Template> byId = new TreeMap<>();
     private int bytes;
 
-    /// @param bytesMax for one payload, and for all templates together
+    /// @param bytesMax the size limit for one payload, and also for all templates together
     HashTemplates(RdbFileInput in, int bytesMax) {
         this.in = in;
         this.bytesMax = bytesMax;
@@ -36,7 +39,7 @@ final class HashTemplates {
                 && (type == RdbType.HASH_COMPACT_LISTPACK_REFERENCE || type == RdbType.HASH_COMPACT_REFERENCE);
     }
 
-    /// Reads an id, a count and the names.
+    /// Reads one template, which consists of an id, a count and the field names.
     void readTemplate() {
         long id = in.number();
         long fields = in.number();
@@ -50,7 +53,7 @@ final class HashTemplates {
         bytes += TEMPLATE_HEAP_BYTES + names.size();
     }
 
-    /// Reads a hash, and writes its type and value to `payload`. Returns false if it is too large.
+    /// Reads a hash, and writes its type and value to `payload`. Returns false if the hash is too large.
     boolean copyHash(int type, BytesWriter payload) {
         if (type == RdbType.HASH_COMPACT_REFERENCE) {
             return copyTexts(writeNames(in.number(), payload.u8(RdbType.HASH_COMPACT)), payload, bytesMax);
@@ -71,7 +74,7 @@ final class HashTemplates {
         }
     }
 
-    /// Returns the number of fields.
+    /// Writes the field names of a template to `payload`, and returns their number.
     private long writeNames(long id, BytesWriter payload) {
         Template template = byId.get(id);
         if (template == null) {

@@ -5,7 +5,8 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Value;
 import org.jspecify.annotations.Nullable;
 
-/// A Redis intset, a set of integers: the size of each in bytes, their count, then the integers.
+/// Decodes a Redis intset, the packed encoding of a set of integers. It consists of the width of the integers in
+/// bytes, their count, and the integers.
 final class Intset implements PackedEntries {
 
     private final BytesReader in;

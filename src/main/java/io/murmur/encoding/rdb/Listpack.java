@@ -5,8 +5,8 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Value;
 import org.jspecify.annotations.Nullable;
 
-/// A listpack, the packed encoding of Redis 7 and later (Sanfilippo, "Listpack specification"). It holds its size and
-/// count, then the entries. Each entry is followed by its own length.
+/// Decodes a listpack, the packed encoding of Redis 7 and later (Sanfilippo, "Listpack specification"). A listpack
+/// consists of its size, its count and the entries. Each entry is followed by its own length.
 final class Listpack implements PackedEntries {
 
     static final int END = 0xFF;
@@ -35,7 +35,8 @@ final class Listpack implements PackedEntries {
         return Value.ofOwned(entry);
     }
 
-    /// The position of the zero byte with which the last entry's length begins; -1 if it has none. See [BackLengths].
+    /// Returns the position of the padding byte in the length of the last entry read, or -1 if there is none. See
+    /// [BackLengths].
     int paddingAt() {
         return paddingAt;
     }
@@ -67,7 +68,7 @@ final class Listpack implements PackedEntries {
         };
     }
 
-    /// The size in bytes of the length field that follows an entry, in the [padded form][BackLengths].
+    /// Returns the size in bytes of the length field that follows an entry, in the [padded encoding][BackLengths].
     static int lengthBytes(int length) {
         return length <= 127 ? 1 : length < 16_383 ? 2 : length < 2_097_151 ? 3 : length < 268_435_455 ? 4 : 5;
     }

@@ -4,7 +4,7 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.Value;
 import java.util.List;
 
-/// Writes one [Listpack], with the shortest and the longest form of numbers and texts only.
+/// Encodes one [Listpack]. It uses only the shortest and the longest encodings of numbers and strings.
 final class ListpackWriter {
     private static final int HEADER_BYTES = Integer.BYTES + Short.BYTES;
     private static final int COUNT_UNKNOWN = 0xFFFF;
@@ -41,7 +41,8 @@ final class ListpackWriter {
         return this;
     }
 
-    /// The length of an entry is read backward, seven bits at a time, until a byte lacks the eighth.
+    /// Appends the length of the entry. Readers decode it backwards, seven bits per byte, until they reach a byte
+    /// whose highest bit is clear.
     private void endEntry(int from) {
         int length = out.size() - from;
         int shift = 7 * (Listpack.lengthBytes(length) - 1);

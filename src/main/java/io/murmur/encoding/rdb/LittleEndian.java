@@ -7,7 +7,7 @@ final class LittleEndian {
 
     private LittleEndian() {}
 
-    /// The next signed integer of 1 to 8 bytes.
+    /// Reads a signed integer of 1 to 8 bytes.
     static long read(BytesReader in, int bytes) {
         long number = 0;
         for (int at = 0; at < bytes; at++) {

@@ -11,7 +11,7 @@ final class Lzf {
     private static final int LENGTH_GOES_ON = 7;
     private static final int DISTANCE = 0x1F;
 
-    /// Three bytes stand for at most 264.
+    /// The maximum expansion ratio: three compressed bytes decode to at most 264 bytes.
     private static final int GROWTH_MAX = 88;
 
     private Lzf() {}
@@ -35,7 +35,7 @@ final class Lzf {
             length += control >>> LENGTH_SHIFT == LENGTH_GOES_ON ? in.u8() : 0;
             int from = at - ((control & DISTANCE) << Byte.SIZE) - in.u8() - 1;
             require(from >= 0 && length <= size - at);
-            // Source and target may overlap: this is how LZF repeats bytes. So copy byte by byte.
+            // Copy byte by byte, because source and target may overlap. This is how LZF encodes repeated bytes.
             for (int end = at + length; at < end; at++, from++) {
                 out[at] = out[from];
             }

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 /// Converts between numbers and their text form.
 final class Numbers {
 
-    /// Longer than any number that Redis writes.
+    /// A length that exceeds that of any number that Redis writes.
     private static final int TEXT_MAX = 400;
 
     private Numbers() {}
@@ -16,7 +16,7 @@ final class Numbers {
         return Long.toString(number).getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /// Parses an integer of 64 bits.
+    /// Parses a 64-bit integer.
     static long whole(Value text) {
         try {
             return Long.parseLong(
@@ -36,7 +36,7 @@ final class Numbers {
                 try {
                     yield Double.parseDouble(number);
                 } catch (NumberFormatException _) {
-                    throw new MalformedBytes("a score that is no number");
+                    throw new MalformedBytes("a score is not a number");
                 }
             }
         };

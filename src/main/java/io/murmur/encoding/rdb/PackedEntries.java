@@ -4,16 +4,16 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Value;
 import org.jspecify.annotations.Nullable;
 
-/// The entries of a small collection, which Redis stores in a single string. They are read one by one, so that a false
-/// count cannot use up memory before the limits are checked.
+/// Iterates over the entries of a small collection that Redis has packed into a single string. Entries are read one
+/// at a time, so that a false count cannot exhaust memory before the limits are checked.
 @FunctionalInterface
 interface PackedEntries {
 
-    /// The next entry; null after the last.
+    /// Returns the next entry, or null at the end.
     @Nullable
     Value next();
 
-    /// The next entry, which has to be there.
+    /// Returns the next entry, and throws [MalformedBytes] if there is none.
     default Value required() {
         Value next = next();
         if (next == null) {

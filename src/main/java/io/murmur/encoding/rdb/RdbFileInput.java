@@ -4,8 +4,8 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import org.jspecify.annotations.Nullable;
 
-/// The bytes of a snapshot file, with their checksum. It can record the bytes that it passes. Memory grows only with
-/// bytes that were read, never with a length that the file claims.
+/// Reads the bytes of a snapshot file, and computes their checksum. It can also record the bytes that it reads or
+/// skips. Memory use grows only with bytes that were really read, never with a length that the file claims.
 final class RdbFileInput {
 
     private static final int BUFFER_BYTES = 64 << 10;
@@ -32,7 +32,7 @@ final class RdbFileInput {
         return bytesBefore + at;
     }
 
-    /// The checksum of all bytes so far.
+    /// Returns the checksum of all bytes read so far.
     long checksum() {
         return Crc64.continued(checksumBefore, buffer, 0, at);
     }
@@ -57,13 +57,14 @@ final class RdbFileInput {
         return new MalformedBytes("it is damaged: before byte " + position() + " it has " + what);
     }
 
-    /// Appends the following bytes to `out`, as long as it stays within `bytesMax`.
+    /// Starts recording: the following bytes are appended to `out`. Recording stops if `out` would exceed
+    /// `bytesMax`.
     void startRecord(BytesWriter out, int bytesMax) {
         record = out;
         recordBytesMax = bytesMax;
     }
 
-    /// Ends the record, and returns whether it is complete.
+    /// Stops recording, and returns whether all bytes were recorded.
     boolean endRecord() {
         boolean isComplete = record != null;
         record = null;
@@ -108,7 +109,7 @@ final class RdbFileInput {
         return number;
     }
 
-    /// An unsigned number in the encoding of lengths.
+    /// Reads an unsigned number in the variable-length encoding of RDB.
     long number() {
         return number(u8());
     }
@@ -128,14 +129,14 @@ final class RdbFileInput {
         }
     }
 
-    /// Reads a count, and passes so many things. Each must take at least one byte.
+    /// Reads a count, and runs `one` that many times. Each run must consume at least one byte.
     void skipEach(Runnable one) {
         for (long left = number(); left != 0; left--) {
             one.run();
         }
     }
 
-    /// Passes a string without decompressing it.
+    /// Skips a string without decompressing it.
     void skipText() {
         int first = u8();
         if (first >>> KIND_SHIFT != ENCODED) {
@@ -151,7 +152,7 @@ final class RdbFileInput {
         }
     }
 
-    /// Reads a string; null if it is longer than `bytesMax`.
+    /// Reads a string. Returns null if it is longer than `bytesMax`.
     byte @Nullable [] text(int bytesMax) {
         BytesWriter encoded = new BytesWriter(Long.SIZE);
         startRecord(encoded, bytesMax);

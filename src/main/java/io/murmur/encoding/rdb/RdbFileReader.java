@@ -9,26 +9,29 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Reads a snapshot file (RDB) of Redis or Valkey entry by entry, and holds one value at a time.
+/// Reads a snapshot file (RDB) of Redis or Valkey entry by entry. Only one value is in memory at a time.
 ///
-/// The bytes are untrusted. Methods throw [MalformedBytes] with a clause about the file, such as "it is empty". The
-/// checksum is at the end, so no entry can be trusted until [#next] has returned null.
+/// The bytes are untrusted. For an invalid file, the methods throw [MalformedBytes] with a clause that describes the
+/// file, such as "it is empty". The checksum is at the end of the file, so no entry can be trusted until [#next] has
+/// returned null.
 public final class RdbFileReader {
 
-    /// Delivers the bytes of the file in order.
+    /// Supplies the bytes of the file in order.
     @FunctionalInterface
     public interface Source {
 
-        /// Puts at least one byte at the start of `buffer`, and returns how many; -1 at the end of the file.
+        /// Reads at least one byte into the start of `buffer`. Returns the number of bytes, or -1 at the end of
+        /// the file.
         int read(byte[] buffer);
     }
 
     private static final int HEADER_BYTES = 9;
     private static final int CHECKSUM_VERSION = 5;
-    /// Murmur allows no longer keys with any setting.
+    /// The maximum length of a name. Murmur does not allow longer keys with any setting.
     private static final int NAME_BYTES_MAX = 1 << 17;
 
-    /// Redis ends a transfer with a random mark. `redis-cli --rdb -` cannot remove that from a pipe.
+    /// The length of the random marker with which Redis ends a transfer. `redis-cli --rdb -` cannot remove the
+    /// marker when it writes to a pipe.
     private static final int END_MARK_BYTES = 40;
 
     private static final int PROPERTY_BYTES_MAX = 256;
@@ -49,9 +52,10 @@ public final class RdbFileReader {
     private boolean hasEnded;
     private boolean hasChecksum;
 
-    /// Reads the header.
+    /// Creates a reader, and reads the header of the file.
     ///
-    /// @param payloadBytesMax a larger value is passed over, and reported as [RdbEntry.Foreign]
+    /// @param payloadBytesMax the maximum size of a value. A larger value is skipped, and reported as
+    ///     [RdbEntry.Foreign]
     public RdbFileReader(Source source, int payloadBytesMax) {
         this.in = new RdbFileInput(source);
         this.payloadBytesMax = payloadBytesMax;
@@ -81,22 +85,22 @@ public final class RdbFileReader {
         throw new MalformedBytes("it is not an RDB file: it begins with neither REDIS nor VALKEY");
     }
 
-    /// A property that the file has stated so far, such as `redis-ver`.
+    /// Returns a property of the file, such as `redis-ver`, or null if it has not been read so far.
     public @Nullable String property(String name) {
         return properties.get(name);
     }
 
-    /// How many bytes have been read.
+    /// Returns the number of bytes read so far.
     public long position() {
         return in.position();
     }
 
-    /// Whether the file has ended with a checksum. It has none after `rdbchecksum no`.
+    /// Returns whether the file has ended with a checksum. A file that was written with `rdbchecksum no` has none.
     public boolean hasChecksum() {
         return hasChecksum;
     }
 
-    /// The next entry; null if the file has ended and its checksum is right.
+    /// Returns the next entry. Returns null after the file has ended and its checksum has been verified.
     public @Nullable RdbEntry next() {
         RdbEntry entry = pending;
         pending = null;
@@ -161,14 +165,15 @@ public final class RdbFileReader {
         }
     }
 
-    /// The source of a library begins with a line like `#!lua name=mine`.
+    /// Reads a function library. Its name is taken from the first line, which looks like `#!lua name=mine`.
     private RdbEntry functions() {
         byte[] code = in.text(NAME_BYTES_MAX);
         String first = code == null ? "" : new String(code, StandardCharsets.UTF_8).split("\n", 2)[0];
         return RdbEntry.Foreign.library(first.replaceFirst("^.*?name=", "").strip());
     }
 
-    /// Returns the name of the type, which is in the upper 54 bits of its id.
+    /// Skips the data of a module. Returns the name of the module's type, which is encoded in the upper 54 bits of
+    /// its id.
     private String skipModule() {
         long id = in.number();
         extent.skipModuleFields();
@@ -186,7 +191,7 @@ public final class RdbFileReader {
         return new RdbEntry.Foreign("", "a migration of slots that was in progress");
     }
 
-    /// The metadata comes directly before the type of its key.
+    /// Skips the metadata of a key, and reads the key itself, which follows immediately.
     private RdbEntry keyMetadata() {
         in.skipEach(() -> {
             in.skip(Integer.BYTES);
@@ -223,7 +228,7 @@ public final class RdbFileReader {
                 new DumpedKey(Key.in((int) database, name), end, Value.ofOwned(payload.toByteArray())));
     }
 
-    /// Returns false if the value is too large.
+    /// Copies the type and the value to `payload`. Returns false if the value is too large.
     private boolean copyValue(int type, BytesWriter payload) {
         if (HashTemplates.isReference(type, version)) {
             return templates.copyHash(type, payload);

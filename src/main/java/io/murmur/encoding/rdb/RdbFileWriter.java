@@ -4,20 +4,21 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.Value;
 import java.nio.charset.StandardCharsets;
 
-/// Writes a snapshot file (RDB) that Redis opens. Keys of different databases may come in any order, and each key must
-/// come once. Siblings are left out.
+/// Writes a snapshot file (RDB) that Redis can load. Keys of different databases may be added in any order, but each
+/// key only once. Siblings are omitted.
 ///
-/// Redis refuses files of a newer version than its own, so the file gets the lowest version that has all its types.
-/// That is known only at the end: [#finish] returns the header, which the caller writes over the start of the file.
+/// Redis rejects a file whose version is newer than its own, so the file gets the lowest version that supports all
+/// its types. That version is known only at the end. [#finish] therefore returns the header, and the caller writes it
+/// over the start of the file.
 public final class RdbFileWriter {
 
-    /// Takes the bytes of the file in order. It must copy those that it keeps.
+    /// Receives the bytes of the file in order. It must copy any bytes that it keeps.
     @FunctionalInterface
     public interface Sink {
         void put(byte[] bytes, int offset, int length);
     }
 
-    /// See [#mark].
+    /// A saved state of the writer; see [#mark].
     public record Mark(int version, int database, long bodyBytes, long bodyChecksum) {}
 
     private static final int HEADER_BYTES = 9;
@@ -32,13 +33,13 @@ public final class RdbFileWriter {
     private long bodyBytes;
     private long bodyChecksum;
 
-    /// Begins the file with zeros in place of the header, so that Redis refuses an unfinished file.
+    /// Starts the file with zeros in place of the header, so that Redis rejects an unfinished file.
     public RdbFileWriter(Sink sink) {
         this.sink = sink;
         sink.put(new byte[HEADER_BYTES], 0, HEADER_BYTES);
     }
 
-    /// Adds a key whose payload is in an encoding of Redis, as those of [DumpWriter] are.
+    /// Adds a key. Its payload must use an encoding of Redis, as the payloads of [DumpWriter] do.
     public void add(DumpedKey key) {
         byte[] payload = key.payload().bytes();
         int type = payload[0] & 0xFF;
@@ -69,12 +70,12 @@ public final class RdbFileWriter {
         sink.put(bytes, offset, length);
     }
 
-    /// The state after the keys so far.
+    /// Returns the current state, to which [#rewind] can return later.
     public Mark mark() {
         return new Mark(version, database, bodyBytes, bodyChecksum);
     }
 
-    /// Continues from an earlier state. The caller drops the bytes that the sink has got since.
+    /// Returns to an earlier state. The caller must drop the bytes that the sink has received since then.
     public void rewind(Mark mark) {
         version = mark.version();
         database = mark.database();
@@ -82,12 +83,13 @@ public final class RdbFileWriter {
         bodyChecksum = mark.bodyChecksum();
     }
 
-    /// The version that the keys so far need: 9 for Redis 5, 10 for 7.0, 11 for 7.2 or 12 for 7.4.
+    /// Returns the format version that the keys added so far need: 9 for Redis 5, 10 for 7.0, 11 for 7.2 or 12 for
+    /// 7.4.
     public int version() {
         return version;
     }
 
-    /// Ends the file, and returns its first bytes.
+    /// Writes the end of the file, and returns the header.
     public byte[] finish() {
         put(new byte[] {(byte) RdbOpcode.END}, 0, 1);
         byte[] header = ((version < REDIS_7_0 ? "REDIS000" : "REDIS00") + version).getBytes(StandardCharsets.US_ASCII);

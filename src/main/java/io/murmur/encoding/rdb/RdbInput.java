@@ -27,7 +27,7 @@ final class RdbInput {
         this.limits = limits;
     }
 
-    /// The type of the value that follows ([RdbType]).
+    /// Reads the type of the next value; see [RdbType].
     int type() {
         return in.u8();
     }
@@ -36,7 +36,7 @@ final class RdbInput {
         return in.position();
     }
 
-    /// The size of the strings so far, after decompression.
+    /// Returns the total size of the strings read so far, after decompression.
     long unpackedBytes() {
         return unpacked;
     }
@@ -45,13 +45,13 @@ final class RdbInput {
         in.expectEnd();
     }
 
-    /// The error message if the payload exceeded a limit; null if it did not.
+    /// Returns the error message if the payload has exceeded a limit, and null otherwise.
     @Nullable
     String excess() {
         return excess;
     }
 
-    /// The claimed number of elements that follow.
+    /// Reads the number of elements that follow. The number comes from the payload, and may be false.
     long count() {
         return length(in.u8());
     }
@@ -77,7 +77,7 @@ final class RdbInput {
         return Value.ofOwned(bytes());
     }
 
-    /// A string as bytes. Integers are converted to their text form.
+    /// Reads a string. A string that is encoded as an integer is converted to text.
     byte[] bytes() {
         int first = in.u8();
         if (first >>> KIND_SHIFT != 3) {
@@ -128,17 +128,17 @@ final class RdbInput {
         return new MalformedBytes(sentence);
     }
 
-    /// Eight bytes, big-endian.
+    /// Reads a big-endian integer of eight bytes.
     long i64() {
         return in.i64();
     }
 
-    /// A floating-point number of 8 bytes.
+    /// Reads a floating-point number of eight bytes.
     double real() {
         return Double.longBitsToDouble(Long.reverseBytes(in.i64()));
     }
 
-    /// A floating-point number as text with its length in front, the encoding of Redis before version 4.
+    /// Reads a floating-point number that is stored as length-prefixed text, as Redis did before version 4.
     double realAsText() {
         int length = in.u8();
         return switch (length) {

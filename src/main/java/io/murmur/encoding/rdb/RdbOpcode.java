@@ -1,12 +1,12 @@
 package io.murmur.encoding.rdb;
 
-/// The bytes that begin those entries of a snapshot file that are no keys.
+/// The opcodes of a snapshot file. An opcode is the first byte of an entry that is not a key.
 final class RdbOpcode {
 
-    /// In Redis 8.10, see [HashTemplates].
+    /// A hash template of Redis 8.10; see [HashTemplates].
     static final int HASH_TEMPLATE = 242;
 
-    /// In Redis 8.6, what modules have attached to the next key. In Valkey 9, slots that are being imported.
+    /// In Redis 8.6, data that modules have attached to the next key. In Valkey 9, slots that are being imported.
     static final int KEY_METADATA = 243;
 
     static final int SLOT_SIZES = 244;

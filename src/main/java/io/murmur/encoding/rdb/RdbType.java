@@ -31,18 +31,18 @@ final class RdbType {
     static final int HASH_EXPIRING = 24;
     static final int HASH_LISTPACK_EXPIRING = 25;
 
-    // Redis 8.6 and 8.8.
+    // Types added in Redis 8.6 and 8.8.
     static final int STREAM_4 = 26;
     static final int STREAM_5 = 27;
     static final int ARRAY = 28;
 
-    // The compact hashes of Redis 8.10. A payload has the field names. A file refers to a template with them.
+    // The compact hashes of Redis 8.10. A payload contains the field names, whereas a file refers to a template.
     static final int HASH_COMPACT_LISTPACK = 29;
     static final int HASH_COMPACT_LISTPACK_REFERENCE = 30;
     static final int HASH_COMPACT = 31;
     static final int HASH_COMPACT_REFERENCE = 32;
 
-    /// From this version on the format is Valkey's, whose types from 22 on differ from those of Redis.
+    /// The first format version of Valkey. In its format, the types from 22 onwards differ from those of Redis.
     static final int VALKEY_VERSION = 80;
 
     static final int VALKEY_HASH_EXPIRING = 22;

@@ -6,11 +6,11 @@ import java.util.List;
 
 /// A stream with its consumer groups.
 ///
-/// @param entries in the order of their ids, of which none is behind `lastId`
+/// @param entries the entries, sorted by id. No id is greater than `lastId`
 public record StreamContent(
         List<Entry> entries, StreamId lastId, StreamId deletedIdMax, long entriesAdded, List<Group> groups)
         implements Content {
-    /// Both numbers are unsigned.
+    /// The id of an entry. Both numbers are unsigned.
     public record StreamId(long millis, long sequence) {
         static final StreamId ZERO = new StreamId(0, 0);
         static final int BYTES = 2 * Long.BYTES;
@@ -18,15 +18,15 @@ public record StreamContent(
                 .thenComparing(StreamId::sequence, Long::compareUnsigned);
     }
 
-    /// Its words are fields, each followed by its value
+    /// An entry of the stream. In `words`, each field is followed by its value.
     public record Entry(StreamId id, List<Value> words) {}
 
-    /// A consumer group. Its count of entries read is -1 if it is not known
+    /// A consumer group. `entriesRead` is -1 if the count is unknown.
     public record Group(Value name, StreamId lastId, long entriesRead, List<Consumer> consumers) {}
 
-    /// Its active time is when it last got an entry, or -1.
+    /// A consumer. `activeMillis` is the time at which it last received an entry, or -1 if it never has.
     public record Consumer(Value name, long seenMillis, long activeMillis, List<Pending> pending) {}
 
-    /// When an entry was last delivered, and how often.
+    /// A pending entry, with the time of its last delivery and the number of deliveries.
     public record Pending(StreamId id, long atMillis, long count) {}
 }

@@ -12,12 +12,14 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Reads a stream of Redis 5 and later: nodes with entries, ids and counters, groups.
+/// Decodes a stream of Redis 5 and later. A stream consists of nodes with the entries, then ids and counters, and
+/// then the consumer groups.
 ///
-/// A node is an id and a [Listpack]. That begins with the numbers of living and deleted entries, some fields and a 0.
-/// Each entry has flags, its distance from the id of the node, its words, and the number of all these.
+/// A node is an id and a [Listpack]. The listpack begins with the numbers of live and of deleted entries, a list of
+/// field names, and a 0. Each entry then consists of flags, the difference between its id and the id of the node, its
+/// fields and values, and the number of these items.
 final class StreamReader {
-    /// The flag of an entry that has the fields of its node, and only values of its own.
+    /// The flag of an entry that uses the field names of its node, and stores only its values.
     static final int SAME_FIELDS = 2;
 
     private static final int DELETED = 1;
@@ -40,7 +42,7 @@ final class StreamReader {
             readNode(new StreamId(name.i64(), name.i64()), new Listpack(in.bytes()));
             name.expectEnd();
         }
-        // Some files state more entries than they have. Redis before 8.8 loads them.
+        // Some files state more entries than they contain. Accept them, because Redis before 8.8 does.
         long length = in.count();
         require(length >= entries.size());
         if (length > entries.size()) {
@@ -50,7 +52,7 @@ final class StreamReader {
         StreamId deletedIdMax = StreamId.ZERO;
         long added = entries.size();
         if (type != RdbType.STREAM) {
-            // The first id, which the entries tell.
+            // Skip the first id, which can be derived from the entries.
             id();
             deletedIdMax = id();
             added = in.count();
@@ -65,12 +67,13 @@ final class StreamReader {
                 : new StreamContent(entries, lastId, deletedIdMax, added, groups);
     }
 
-    /// What [#read] has left out.
+    /// Describes the information that [#read] has dropped.
     List<String> losses() {
         return losses;
     }
 
-    /// Passes what `XADD ... IDMP` remembers to detect duplicates: two settings, the ids by producer, two counters.
+    /// Skips the state that `XADD ... IDMP` keeps to detect duplicates: two settings, the ids of each producer, and
+    /// two counters.
     private void skipProducers() {
         id();
         if (!named(_ -> named(_ -> id())).isEmpty()) {
@@ -130,7 +133,8 @@ final class StreamReader {
         }
     }
 
-    /// A count, and so many things that begin with different names.
+    /// Reads a count, and then that number of items. Each item begins with a unique name, and `rest` reads the
+    /// remainder of it.
     private <T> List<T> named(Function<Value, T> rest) {
         TreeMap<Value, T> found = new TreeMap<>();
         for (long left = in.count(); left != 0; left--) {
@@ -141,8 +145,8 @@ final class StreamReader {
         return List.copyOf(found.values());
     }
 
-    /// The format of Redis 5 and 6 lacks the count of entries read. Like Redis, this infers it at the ends of the
-    /// stream, and gives -1 elsewhere.
+    /// Infers the number of entries that a group has read, which the format of Redis 5 and 6 does not store. As in
+    /// Redis, the number is known only at the ends of the stream, and is -1 elsewhere.
     private long entriesUpTo(StreamId id, StreamId lastOfStream) {
         if (entries.isEmpty() || id.equals(lastOfStream)) {
             return entries.size();

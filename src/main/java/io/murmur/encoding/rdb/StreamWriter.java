@@ -6,8 +6,8 @@ import io.murmur.machine.Value;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Writes what [StreamReader] reads, in the format of Redis 7.0 or 7.2. Older formats lack the counters. Redis 7.0
-/// cannot read the format of 7.2, which adds the active times of consumers.
+/// Encodes a stream in the format of Redis 7.0 or 7.2; see [StreamReader] for the layout. Older formats lack the
+/// counters. The format of 7.2 adds the active times of consumers, but Redis 7.0 cannot read it.
 final class StreamWriter {
     static final int VERSION = 10;
     static final int ACTIVE_TIMES_VERSION = 11;
@@ -16,7 +16,7 @@ final class StreamWriter {
 
     private StreamWriter() {}
 
-    /// Whether the format of Redis 7.0 would lose something.
+    /// Returns whether the stream has active times that the format of Redis 7.0 would lose.
     static boolean needsActiveTimes(StreamContent stream) {
         return stream.groups().stream()
                 .flatMap(group -> group.consumers().stream())

@@ -2,7 +2,8 @@ package io.murmur.encoding.rdb;
 
 import io.murmur.bytes.MalformedBytes;
 
-/// Finds where a value ends in a snapshot file, which has no lengths of values. It decodes nothing.
+/// Skips a value in a snapshot file without decoding it. The file does not store the length of a value, so finding
+/// its end requires following its structure.
 final class ValueExtent {
 
     private static final int ID_BYTES = StreamContent.StreamId.BYTES;
@@ -26,7 +27,7 @@ final class ValueExtent {
         this.version = version;
     }
 
-    /// Passes a value of any type but that of modules.
+    /// Skips a value of any type except a module type.
     void skip(int type) {
         if (version >= RdbType.VALKEY_VERSION && type > RdbType.STREAM_3) {
             skipOfValkey(type);
@@ -86,7 +87,7 @@ final class ValueExtent {
         in.skip(length < SCORE_WITHOUT_TEXT_MIN ? length : 0);
     }
 
-    /// The parts are those that [StreamReader] reads.
+    /// Skips a stream. [StreamReader] describes its parts.
     private void skipStream(int type) {
         in.skipEach(() -> skipElement(0, 2, 0));
         in.skipNumbers(type == RdbType.STREAM ? 3 : 8);
@@ -122,7 +123,8 @@ final class ValueExtent {
         });
     }
 
-    /// A count, perhaps the position of the next insert, and for each element its index, its kind and its value.
+    /// Skips an array. It consists of a count, an optional position for the next insert, and the index, kind and
+    /// value of each element.
     private void skipArray() {
         long count = in.number();
         in.skipNumbers(in.number() == 0 ? 0 : 1);
@@ -134,7 +136,7 @@ final class ValueExtent {
         }
     }
 
-    /// Passes the fields that a module has written. Each begins with its kind.
+    /// Skips the fields that a module has written. Each field begins with its kind.
     void skipModuleFields() {
         for (long kind = in.number(); kind != MODULE_END; kind = in.number()) {
             switch (Math.clamp(kind, -1, MODULE_TEXT + 1)) {

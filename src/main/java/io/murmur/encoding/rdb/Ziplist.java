@@ -5,8 +5,8 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Value;
 import org.jspecify.annotations.Nullable;
 
-/// A ziplist, the packed encoding of Redis before version 7. It holds its size, the offset of the last entry and the
-/// count, then the entries. Each entry follows the length of the previous one.
+/// Decodes a ziplist, the packed encoding of Redis before version 7. A ziplist consists of its size, the offset of
+/// the last entry, the count, and the entries. Each entry is preceded by the length of the previous entry.
 final class Ziplist implements PackedEntries {
 
     private static final int END = 0xFF;
@@ -47,7 +47,7 @@ final class Ziplist implements PackedEntries {
         };
     }
 
-    /// The integers 0 to 12 are stored in the first byte itself.
+    /// Decodes one of the integers 0 to 12, which are stored in the first byte itself.
     private static byte[] small(int first) {
         if (first < 0xF1 || first > 0xFD) {
             throw new MalformedBytes("no entry begins with " + first);

@@ -4,8 +4,9 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.machine.Value;
 import org.jspecify.annotations.Nullable;
 
-/// A zipmap, the packed hash encoding of Redis 2.4, which later versions still read. It holds a count, then
-/// alternating fields and values, each after its length. A value may be followed by unused bytes.
+/// Decodes a zipmap, the packed hash encoding of Redis 2.4, which later versions still read. A zipmap consists of a
+/// count, followed by alternating fields and values. Each of them is preceded by its length, and a value may be
+/// followed by unused bytes.
 final class Zipmap implements PackedEntries {
 
     private static final int END = 0xFF;
