@@ -113,6 +113,11 @@ final class HostedCoordinator implements CoordinatorHost, ShardClients, Ticking 
     }
 
     @Override
+    public boolean isClientWaiting(long id) {
+        return supplies.clients().isAwaited(id);
+    }
+
+    @Override
     public void call(GroupId group, GroupRequest request, int timeoutMillis) {
         groups.call(group, request, timeoutMillis);
     }

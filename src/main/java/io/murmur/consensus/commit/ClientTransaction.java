@@ -220,7 +220,7 @@ final class ClientTransaction {
                         AwaitCommand.of(own, leftMillis),
                         client,
                         timeoutMillis,
-                        () -> !waiting.isEmpty() && supplies.host().isAwaited(call.id()),
+                        () -> !waiting.isEmpty() && supplies.host().isClientWaiting(call.id()),
                         vote -> {
                             if (!waiting.isEmpty()) {
                                 waiting.clear();
@@ -231,7 +231,7 @@ final class ClientTransaction {
 
     private void woken(Rounds.Vote vote) {
         timeline = new Timeline(supplies.self(), supplies.host());
-        if (vote.is(Replies.NO_LISTING) || !supplies.host().isAwaited(call.id())) {
+        if (vote.is(Replies.NO_LISTING) || !supplies.host().isClientWaiting(call.id())) {
             answer(CommitMeter.Event.READ, Replies.NO_LISTING);
         } else {
             begin();

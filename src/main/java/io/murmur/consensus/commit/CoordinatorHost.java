@@ -41,5 +41,5 @@ public interface CoordinatorHost {
     void giveUp(long id, boolean mayHaveRun);
 
     /// Returns whether the client of a blocking command is still waiting. See [CallerStep#isAwaited].
-    boolean isAwaited(long id);
+    boolean isClientWaiting(long id);
 }

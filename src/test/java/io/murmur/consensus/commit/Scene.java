@@ -370,7 +370,7 @@ final class Scene {
         }
 
         @Override
-        public boolean isAwaited(long id) {
+        public boolean isClientWaiting(long id) {
             return true;
         }
 
