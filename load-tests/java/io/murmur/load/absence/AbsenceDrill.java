@@ -21,9 +21,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/// The sequence of the absence test. Old keys are written to three nodes, then one node is killed. Many keys
-/// are written to the other two. The killed node starts again and catches up under a light load. Deleted keys
-/// are purged. Then the other two are killed, and every key is read from the node that was down.
+/// Runs the steps of the catch-up drill:
+///
+/// 1. Writes the old keys to three nodes, and kills one node.
+/// 2. Writes many keys to the other two.
+/// 3. Restarts the killed node, which catches up under a light load, and waits until deleted keys are purged.
+/// 4. Kills the other two, and reads every key from the node that was down.
 final class AbsenceDrill {
 
     private static final double NANOS = 1e9;
@@ -54,7 +57,7 @@ final class AbsenceDrill {
         this.work = new Work(fleet);
     }
 
-    /// A condition that is checked until it holds.
+    /// A condition that is polled until it holds.
     private interface Question {
         boolean holds() throws IOException;
     }
@@ -137,7 +140,8 @@ final class AbsenceDrill {
         work.enter(phase);
     }
 
-    /// Reads every key from the node that was down, while no other node runs, or as few as can be.
+    /// Reads every key from the node that was down, after killing as many of the other nodes as the protocol
+    /// allows.
     private KeyCheck checkKeys(ScriptClients before, ScriptClients during) throws IOException {
         for (int node = 0; node < (plan.servesAlone() ? victim : 1); node++) {
             fleet.kill(node);
@@ -161,7 +165,7 @@ final class AbsenceDrill {
         return Gauges.of(fleet.httpServer(node));
     }
 
-    /// Whether the node that was down counts as many live keys as another one. Reports its progress.
+    /// Checks whether the restarted node has as many live keys as another node, and reports its progress.
     private final class Growth {
 
         private final long beganNanos;

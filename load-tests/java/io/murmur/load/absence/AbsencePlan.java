@@ -1,18 +1,18 @@
 package io.murmur.load.absence;
 
-/// The parameters of the absence test.
+/// The parameters of the catch-up drill.
 ///
-/// @param servesAlone whether a node serves without the others
-/// @param story what is written, and when
-/// @param connections of the clients that write most keys, and of those that read all keys at the end
-/// @param window requests under way on one of these connections
-/// @param perSecond requests of the light load
-/// @param lightKeys number of keys of the light load
-/// @param steadyMillis how long only the light load runs, at the beginning and at the end
-/// @param graceMillis how long only the light load runs after the kill; its failures are counted in that time,
-///     but allowed
-/// @param limitMillis for the returned node to serve, and for the replicas to agree
-/// @param rssMibMax the most memory that a node may ever use
+/// @param servesAlone whether a node can serve reads while both other nodes are down
+/// @param story the writes to each key
+/// @param connections the number of connections for the bulk writes, and for reading all keys at the end
+/// @param window the number of requests in flight on each of these connections
+/// @param perSecond the request rate of the light load
+/// @param lightKeys the number of keys of the light load
+/// @param steadyMillis how long the light load runs alone, at the beginning and at the end
+/// @param graceMillis how long the light load runs alone after the kill. Failures in that time are counted but
+///     allowed
+/// @param limitMillis the time limit for the restarted node to serve, and for the replicas to agree
+/// @param rssMibMax the limit for the peak resident memory of a node
 record AbsencePlan(
         boolean servesAlone,
         Story story,

@@ -14,6 +14,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+/// Tests which results of the catch-up drill [Findings] reports as failures.
 final class AuditFindingsTest {
 
     private static final Story STORY = new Story(30, 300, 60);

@@ -12,13 +12,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 
-/// What was measured, as a table, and which results are wrong.
+/// The results of the catch-up drill. Formats them as a table and lists the violated guarantees.
 ///
-/// @param uses before the kill, after all writes, when all replicas agreed, and at the end
-/// @param light results of the light load in each phase
-/// @param cores that were busy in each phase: by each node, by the generator, and by other processes
-/// @param before the clients that wrote the old keys; their failures are allowed, since the nodes may have been
-///     cold
+/// @param uses the resource use before the kill, after all writes, when all replicas agreed, and at the end
+/// @param light the results of the light load in each phase
+/// @param cores the cores that each node, the load generator and other processes kept busy in each phase
+/// @param before the clients that wrote the old keys. Their failures are allowed, because the nodes may not have
+///     warmed up
 /// @param writers the clients that wrote while the node was down
 record Findings(
         AbsencePlan plan,
@@ -44,7 +44,7 @@ record Findings(
         return faults().isEmpty();
     }
 
-    /// The wrong results, a sentence each.
+    /// Returns one message for each violated guarantee.
     List<String> faults() {
         List<String> faults = new ArrayList<>();
         if (!writers.failed().isEmpty()) {
@@ -91,7 +91,7 @@ record Findings(
         return tally.refused() + tally.missing() + tally.unanswered();
     }
 
-    /// Everything, line by line.
+    /// Returns the lines of the whole report.
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         Story story = plan.story();
@@ -203,25 +203,26 @@ record Findings(
         return seconds.isPresent() ? String.format(Locale.ROOT, "%.1f", seconds.getAsDouble()) : "-";
     }
 
-    /// How long each step took, in seconds.
+    /// The duration of each step, in seconds.
     ///
-    /// @param writing the writes while the node was down
-    /// @param served from the start of its process until it acknowledged a write; empty if it never did
-    /// @param keys from then until it counted as many live keys as another node; empty if it never did
-    /// @param agreed from when it served until all replicas of all partitions agreed; empty if they never did
-    /// @param purged from then until no deleted key was left on any node; empty if that took too long
+    /// @param writing the duration of the writes while the node was down
+    /// @param served the time from the restart until the node acknowledged a write; empty if it never did
+    /// @param keys the time from that write until the node had as many live keys as another node; empty if it never
+    ///     did
+    /// @param agreed the time from that write until all replicas of all partitions agreed; empty if they never did
+    /// @param purged the time from the agreement until no node had a deleted key left; empty after a timeout
     record Course(
             double writing, OptionalDouble served, OptionalDouble keys, OptionalDouble agreed, OptionalDouble purged) {}
 
-    /// What the returned node fetched from its start until all replicas agreed.
+    /// The data that the restarted node fetched until all replicas agreed.
     ///
-    /// @param byClocks objects found missing by comparing clocks
-    /// @param byTrees objects found missing only by comparing Merkle trees
-    /// @param objectBytes of both
-    /// @param receivedBytes of all frames from other nodes, including those of the light load
-    /// @param sentBytes of all frames to other nodes
-    /// @param exchanges that were completed
-    /// @param brokenOff exchanges that were aborted
+    /// @param byClocks the missing objects that it found by comparing clocks
+    /// @param byTrees the missing objects that it found only by comparing Merkle trees
+    /// @param objectBytes the total size of both kinds of objects
+    /// @param receivedBytes the size of all frames from other nodes, including those of the light load
+    /// @param sentBytes the size of all frames to other nodes
+    /// @param exchanges the number of completed anti-entropy exchanges
+    /// @param brokenOff the number of aborted exchanges
     record Traffic(
             long byClocks,
             long byTrees,
@@ -243,11 +244,11 @@ record Findings(
         }
     }
 
-    /// The resources that each node uses at one moment. Memory is -1 for a node that does not run.
+    /// The resources that each node uses at one moment. Memory is -1 for a node that is down.
     ///
-    /// @param rss resident memory of each node, MiB
-    /// @param peak its maximum since the process began, MiB
-    /// @param disk size of each data directory, MiB
+    /// @param rss the resident memory of each node, in MiB
+    /// @param peak the peak resident memory of each node since its process started, in MiB
+    /// @param disk the size of each data directory, in MiB
     record NodeUse(List<Long> rss, List<Long> peak, List<Long> disk) {
 
         static NodeUse of(MurmurFleet fleet) throws IOException {
@@ -263,7 +264,7 @@ record Findings(
             return new NodeUse(rss, peak, disk);
         }
 
-        /// The maximum memory of any node until this moment.
+        /// Returns the highest peak memory of any node so far.
         long peakMib() {
             return peak.stream().mapToLong(Long::longValue).max().orElse(-1);
         }

@@ -20,7 +20,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Reads every key of a [Story] from one node, with R = 1, and checks each answer.
+/// Reads every key of a [Story] from one node, with R = 1, and checks each reply.
 final class KeyCheck {
 
     private static final int TIMEOUT_MILLIS = 10_000;
@@ -30,21 +30,21 @@ final class KeyCheck {
 
     /// The result of reading one key.
     enum Verdict {
-        /// Only the last value.
+        /// The key has exactly its last value.
         RIGHT,
-        /// No value, after a delete.
+        /// The key was deleted and has no value.
         RIGHTLY_GONE,
-        /// Values next to the last one, or the state after a write without an answer.
+        /// The key has extra siblings or another state, which a write without a reply can explain.
         EXPLAINED,
-        /// No value, although the key was not deleted. A late write cannot explain that.
+        /// The key has no value, although it was not deleted. A late write cannot explain that.
         LOST,
-        /// A value that was overwritten.
+        /// The key has a value that was overwritten.
         STALE,
-        /// A value although the key was deleted.
+        /// The key has a value, although it was deleted.
         CAME_BACK,
-        /// A value that no client wrote.
+        /// The key has a value that no client wrote.
         INVENTED,
-        /// No answer.
+        /// The node did not reply to the read.
         UNREAD;
 
         boolean isWrong() {
@@ -66,16 +66,16 @@ final class KeyCheck {
         this(story, doubtful, false);
     }
 
-    /// @param isLed whether the keys have a leader, who is asked with `GET`
+    /// @param isLed whether the keys are in a `raft` namespace, and must therefore be read with `GET`
     KeyCheck(Story story, Set<Long> doubtful, boolean isLed) {
         this.isLed = isLed;
         this.story = story;
         this.doubtful = doubtful;
     }
 
-    /// Reads every key.
+    /// Reads and checks every key.
     ///
-    /// @param window reads under way on one connection
+    /// @param window the number of reads in flight on one connection
     void take(InetSocketAddress address, int connections, int window, long patienceMillis) throws IOException {
         List<Future<?>> running = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -116,7 +116,7 @@ final class KeyCheck {
         left.forEach(key -> count(Verdict.UNREAD, key, UNREAD));
     }
 
-    /// @return the keys that were not answered
+    /// Reads the keys once, and returns those that got no reply.
     private List<Long> readOnce(Wire wire, List<Long> keys) {
         List<List<String>> commands = keys.stream()
                 .map(key ->
@@ -138,8 +138,8 @@ final class KeyCheck {
         return left;
     }
 
-    /// The values in an answer of KV.GET: the lines between "values" and "context". A value that was written
-    /// twice may occur twice.
+    /// Returns the values in a reply to KV.GET, which are the lines between "values" and "context". A value that
+    /// was written twice may occur twice in the reply.
     static Set<String> values(String answer) {
         List<String> lines = answer.lines().toList();
         return lines.subList(lines.indexOf("values") + 1, lines.indexOf("context")).stream()
@@ -147,7 +147,7 @@ final class KeyCheck {
                 .collect(Collectors.toSet());
     }
 
-    /// @param values what the key shows
+    /// Compares the values that were read for a key with the expected value.
     Verdict judge(long key, Set<String> values) {
         int last = story.lastGeneration(key);
         List<Integer> generations = List.of(Story.FIRST, Story.SECOND);
@@ -170,9 +170,9 @@ final class KeyCheck {
         return last == Story.DELETED ? Verdict.CAME_BACK : Verdict.STALE;
     }
 
-    /// Notes the result for a key.
+    /// Records the result for a key.
     ///
-    /// @param answer the answer of the node
+    /// @param answer the node's reply
     void count(Verdict verdict, long key, String answer) {
         counts.computeIfAbsent(verdict, _ -> new LongAdder()).increment();
         if (verdict.isWrong() && examples.size() < SHOWN_MAX) {
@@ -185,12 +185,12 @@ final class KeyCheck {
         return counted == null ? 0 : counted.sum();
     }
 
-    /// How many keys were checked in all.
+    /// Returns the total number of checked keys.
     long judged() {
         return counts.values().stream().mapToLong(LongAdder::sum).sum();
     }
 
-    /// Some of the wrong results, a sentence each.
+    /// Returns messages that describe some of the wrong results.
     List<String> examples() {
         return List.copyOf(examples);
     }

@@ -20,8 +20,8 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Clients of the nodes that stay up: a continuous open loop of reads and writes, in rounds of one second. A
-/// phase begins with a round, so that no round belongs to two phases.
+/// A light, continuous load of reads and writes on the nodes that stay up. It is an open loop that runs in rounds of
+/// one second. A phase always begins at the start of a round, so that no round belongs to two phases.
 final class LightLoad implements AutoCloseable {
 
     private static final int CONNECTIONS = 8;
@@ -48,7 +48,7 @@ final class LightLoad implements AutoCloseable {
         }
     }
 
-    /// Writes each of its keys, then starts the load.
+    /// Writes each key of the load once, and then starts the load.
     void start() throws IOException, InterruptedException {
         new Generator().run(round(0, 0, FILL_MILLIS_MAX, Round.Aim.FILL), Watch.NONE);
         rounds = thread.submit(() -> {
@@ -80,13 +80,13 @@ final class LightLoad implements AutoCloseable {
                 aim);
     }
 
-    /// Begins the next phase, and returns when its first round begins.
+    /// Begins the next phase, and returns when its first round starts.
     ///
-    /// @throws IOException if no more rounds begin
+    /// @throws IOException if the load has stopped running rounds
     void enter(Phase next) throws IOException {
         try {
             if (!upcoming.offer(next, ENTER_SECONDS_MAX, TimeUnit.SECONDS)) {
-                throw new IOException("the light load does not go on");
+                throw new IOException("the light load has stopped");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Many connections that each carry out a [Story.Script], one window of writes at a time. Writes that were not
-/// acknowledged are repeated until they are, or until the time limit. Each failed try is counted.
+/// A group of connections that each execute a [Story.Script], one window of writes at a time. A write is retried
+/// until it is acknowledged or times out. Each failed attempt is counted.
 final class ScriptClients {
 
     private static final int TIMEOUT_MILLIS = 5_000;
@@ -28,11 +28,11 @@ final class ScriptClients {
     private static final String ACKNOWLEDGED = "";
     private static final String NO_ANSWER = "(no answer)";
 
-    /// How the clients write.
+    /// The settings of the clients.
     ///
-    /// @param addresses of the nodes that they write to, in turn
-    /// @param window writes under way on one connection
-    /// @param patienceMillis time limit for one window with all its tries
+    /// @param addresses the nodes to write to, which are assigned to the connections round-robin
+    /// @param window the number of writes in flight on one connection
+    /// @param patienceMillis the timeout for one window, including all retries
     record Style(List<InetSocketAddress> addresses, int connections, int window, long patienceMillis) {}
 
     private final Story story;
@@ -47,9 +47,9 @@ final class ScriptClients {
         this.style = style;
     }
 
-    /// Carries out one script on each connection, and waits for all of them.
+    /// Executes one script on each connection, and waits for all of them.
     ///
-    /// @param scripts by the number of the connection
+    /// @param scripts returns the script for a connection number
     void write(IntFunction<Story.Script> scripts) throws IOException {
         List<Future<?>> running = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -88,7 +88,7 @@ final class ScriptClients {
         left.forEach(write -> doubtful.add(write.key()));
     }
 
-    /// @return the writes that were not acknowledged
+    /// Sends the writes once, and returns those that were not acknowledged.
     private List<Story.Write> attempt(Wire wire, List<Story.Write> writes) {
         List<String> failures = wire.callAll(
                 writes.stream().map(story::command).toList(),
@@ -123,24 +123,24 @@ final class ScriptClients {
         }
     }
 
-    /// Writes that were acknowledged.
+    /// Returns the number of acknowledged writes.
     long acknowledged() {
         return acknowledged.sum();
     }
 
-    /// Writes that were not acknowledged within the time limit.
+    /// Returns the number of writes that were not acknowledged before the timeout.
     long givenUp() {
         return givenUp.sum();
     }
 
-    /// Failed tries, by the first word of the answer. A question mark follows if the write may have taken
-    /// effect.
+    /// Returns the number of failed attempts by error code. The code ends with a question mark if the write may
+    /// have taken effect.
     Map<String, LongAdder> failed() {
         return failed;
     }
 
-    /// Keys with a try that may have taken effect without an acknowledgement. Its value may show next to the
-    /// later one.
+    /// Returns the keys with an attempt that may have taken effect without being acknowledged. The value of that
+    /// attempt may appear as a sibling of the later value.
     Set<Long> doubtful() {
         return doubtful;
     }

@@ -28,7 +28,7 @@ final class ScriptClientsTest {
     private final Map<String, String> stored = new ConcurrentHashMap<>();
     private final AtomicInteger asked = new AtomicInteger();
 
-    /// Every command whose number is divisible by `refuseEvery` is refused with `error`; 0 for none.
+    /// Replies to a command. Rejects every `refuseEvery`-th command with `error`, or none if `refuseEvery` is 0.
     private String answer(List<String> words, int refuseEvery, String error) {
         if (refuseEvery > 0 && asked.incrementAndGet() % refuseEvery == 0) {
             return "-" + error + "\r\n";

@@ -8,15 +8,15 @@ import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The writes to each key. *Old* keys are written before the node is killed, *new* keys while it is down. While
-/// it is down, a third of the old keys is also overwritten and a third deleted; of the new keys a twentieth
-/// each.
+/// Defines the writes to each key in the catch-up drill. *Old* keys are written before the node is killed, and *new*
+/// keys while it is down. While the node is down, a third of the old keys are also overwritten, and a third are
+/// deleted. Of the new keys, a twentieth are overwritten and a twentieth are deleted.
 ///
-/// Each key has one writer, which waits for the acknowledgement before it writes the key again. So the last
-/// value is known.
+/// Each key has one writer, which waits for the acknowledgement before it writes the key again. The last value is
+/// therefore known.
 ///
-/// @param oldKeys number of old keys; they have the lowest numbers
-/// @param newKeys number of new keys
+/// @param oldKeys the number of old keys, which have the lowest key numbers
+/// @param newKeys the number of new keys
 record Story(long oldKeys, long newKeys, int valueBytes) {
 
     /// The generation of a deleted key.
@@ -29,7 +29,7 @@ record Story(long oldKeys, long newKeys, int valueBytes) {
     private static final String PREFIX = "away:";
     private static final int OLD_CYCLE = 3;
     private static final int NEW_CYCLE = 20;
-    /// Positions in a cycle of keys: those that are overwritten, and those that are deleted.
+    /// The positions, within each cycle of keys, of the key that is overwritten and of the key that is deleted.
     private static final int OVERWRITTEN_PLACE = 0;
     private static final int DELETED_PLACE = 1;
     private static final String NOISE = noise();
@@ -56,12 +56,12 @@ record Story(long oldKeys, long newKeys, int valueBytes) {
         return oldKeys + newKeys;
     }
 
-    /// The name of a key.
+    /// Returns the name of the key with this number.
     static String name(long key) {
         return PREFIX + key;
     }
 
-    /// The value of a key: its name and generation, padded with text that compresses badly.
+    /// Returns the value of a key: its name and generation, padded with text that compresses badly.
     String value(long key, int generation) {
         String head = name(key) + "/" + generation + " ";
         int missing = valueBytes - head.length();
@@ -69,14 +69,14 @@ record Story(long oldKeys, long newKeys, int valueBytes) {
         return head + NOISE.substring(from, from + missing);
     }
 
-    /// The write as a Redis command.
+    /// Returns the Redis command for a write.
     List<String> command(Write write) {
         return write.generation() == DELETED
                 ? List.of("DEL", name(write.key()))
                 : List.of("SET", name(write.key()), value(write.key(), write.generation()));
     }
 
-    /// The generation that a key has at the end.
+    /// Returns the generation that a key has at the end.
     int lastGeneration(long key) {
         int place = (int) (key % (key < oldKeys ? OLD_CYCLE : NEW_CYCLE));
         return switch (place) {
@@ -86,7 +86,7 @@ record Story(long oldKeys, long newKeys, int valueBytes) {
         };
     }
 
-    /// The writes before the node is killed.
+    /// Returns one client's writes before the node is killed.
     Script before(int writer, int writers) {
         ArrayDeque<Write> writes = new ArrayDeque<>();
         for (long key = writer; key < oldKeys; key += writers) {
@@ -95,8 +95,8 @@ record Story(long oldKeys, long newKeys, int valueBytes) {
         return new Script(this, writes, keys(), writers);
     }
 
-    /// The writes while the node is down: new keys, each changed soon after its first write, and changes of old
-    /// keys in between.
+    /// Returns one client's writes while the node is down. They create the new keys and change some of them soon
+    /// afterwards. Changes of old keys are interleaved.
     Script during(int writer, int writers) {
         ArrayDeque<Write> changes = new ArrayDeque<>();
         for (long key = writer; key < oldKeys; key += writers) {
@@ -124,7 +124,8 @@ record Story(long oldKeys, long newKeys, int valueBytes) {
             this.step = step;
         }
 
-        /// The next writes that may be under way at the same time, each to a different key. Empty at the end.
+        /// Returns the next writes that may be in flight together, each to a different key. The list is empty
+        /// at the end.
         List<Write> window(int size) {
             List<Write> window = new ArrayList<>(size);
             Set<Long> keys = new HashSet<>();
@@ -139,7 +140,8 @@ record Story(long oldKeys, long newKeys, int valueBytes) {
             return window;
         }
 
-        /// Changes of keys from earlier windows come first, then old and new keys by turns.
+        /// Picks the next write. Changes to keys of earlier windows come first. Otherwise old and new keys
+        /// alternate.
         private @Nullable Write next(Set<Long> underWay) {
             Write change = changes.peek();
             if (change != null && !underWay.contains(change.key())) {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+/// Tests the writes that [Story] generates.
 final class StoryTest {
 
     private static final int WRITERS = 7;
@@ -85,7 +86,7 @@ final class StoryTest {
         return windows;
     }
 
-    /// The writes of a window may be carried out in any order.
+    /// Applies a window in reverse order, because its writes may be executed in any order.
     private static void carryOut(List<Write> window, Map<Long, Integer> state) {
         window.reversed().forEach(write -> state.put(write.key(), write.generation()));
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// A connection that sends several commands at once, and connects again after a failure. For one thread.
+/// A connection that pipelines commands and reconnects after a failure. Not thread-safe.
 final class Wire implements AutoCloseable {
 
     private final InetSocketAddress address;
@@ -21,10 +21,10 @@ final class Wire implements AutoCloseable {
         this.timeoutMillis = timeoutMillis;
     }
 
-    /// Sends all commands, then waits for all answers.
+    /// Sends all commands, then waits for all replies.
     ///
-    /// @param lost returned in place of the answers that did not come
-    /// @return one answer for each command
+    /// @param lost the value that stands for a missing reply
+    /// @return one reply for each command
     <T> List<T> callAll(
             List<List<String>> commands,
             Function<@Nullable String, T> answered,
@@ -68,7 +68,7 @@ final class Wire implements AutoCloseable {
                 old.close();
             }
         } catch (IOException e) {
-            // No command is under way on it.
+            // No command is in flight on this connection, so the error does not matter.
             return;
         }
     }

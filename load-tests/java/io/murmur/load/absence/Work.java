@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// Which processes kept the machine's cores busy in each phase: each node, this process, and all others. Work
-/// of others makes latencies worse than they are.
+/// Measures the CPU use in each phase: of each node, of this process, and of all other processes. CPU use by other
+/// processes inflates the measured latencies.
 final class Work {
 
     private static final double MICROS = 1e6;
@@ -22,22 +22,22 @@ final class Work {
     private Phase phase = Phase.WARM_UP;
     private Sample begun = new Sample(0, List.of());
 
-    /// CPU time until this moment, in microseconds.
+    /// The CPU time used so far, in microseconds.
     ///
-    /// @param parts of each node, 0 if it does not run; of this process; of the machine
+    /// @param parts the time of each node (0 if it is down), then of this process, then of the whole machine
     private record Sample(long nanos, List<Long> parts) {}
 
     Work(MurmurFleet fleet) {
         this.fleet = fleet;
     }
 
-    /// Notes the beginning of the next phase.
+    /// Records the start of the next phase.
     void enter(Phase next) throws IOException {
         end();
         phase = next;
     }
 
-    /// Notes the end of the last phase.
+    /// Records the end of the current phase.
     void end() throws IOException {
         Sample now = sample();
         if (!begun.parts().isEmpty()) {
@@ -65,7 +65,7 @@ final class Work {
         return new Sample(System.nanoTime(), parts);
     }
 
-    /// The busy cores of each node, of this process and of others, as text for each phase that has ended.
+    /// Describes, for each finished phase, how many cores each node, this process and other processes kept busy.
     Map<Phase, String> words() {
         Map<Phase, String> words = new EnumMap<>(Phase.class);
         cores.forEach((which, shares) -> words.put(

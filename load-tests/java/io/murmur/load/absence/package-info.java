@@ -1,10 +1,10 @@
-/// Tests a node that was down while many keys were written. Three nodes are under load, and one is killed. Many
-/// small keys are written, overwritten and deleted at the other two. The killed node starts again, and until
-/// all replicas agree, everything is measured that must stay bounded. Then the other two nodes are killed, and
-/// every key is read from the one that was down.
+/// The catch-up drill (`load-tests/run node-catch-up`) tests a node that was down while many keys were written.
 ///
-/// Entry: [AbsenceTest] (`load-tests/run node-catch-up`). [Story] defines what is written, and what a key must show at
-/// the end.
+/// One of three nodes is killed under load. Many small keys are then written, overwritten and deleted on the other
+/// two. The killed node is restarted, and the drill measures time, memory, disk use and traffic until all replicas
+/// agree. Finally, the other two nodes are killed, and every key is read from the node that was down.
+///
+/// Start reading at [AbsenceTest]. [Story] defines the writes, and the value that each key must have at the end.
 @NullMarked
 package io.murmur.load.absence;
 

@@ -14,13 +14,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/// The sequence of the background test. There is a cluster of each [Kind], and one of them runs at a time. In
-/// its turn, many keys are written through two of its nodes. If the third is to catch up with them, it is
-/// paused meanwhile. Then the load of clients at all three nodes is measured. The first turn of each cluster is
-/// only a warm-up.
+/// Runs the steps of the background work benchmark.
+///
+/// There is one cluster of each [Kind], and the clusters take turns. In each turn, many keys are first written
+/// through two nodes. If the third node is meant to catch up later, it is paused during these writes. Then a client
+/// load on all three nodes is measured. The first turn of each cluster is only a warm-up.
 final class BackgroundDrill {
 
-    /// Time for the other nodes to reach the paused node again and to connect. It is not measured.
+    /// The time for the other nodes to reconnect to the resumed node. It is not measured.
     private static final long LEAD_MILLIS = 3_000;
     private static final long CAPACITY_MILLIS = 8_000;
     private static final int FILLERS = 100;
@@ -99,7 +100,7 @@ final class BackgroundDrill {
                 cluster.kind(), outcome, cores, cluster.fetched() - fetched, cluster.scrubbed() - scrubbed);
     }
 
-    /// Writes as many keys as `space` has, from `first` on, as fast as it goes.
+    /// Writes as many keys as `space` has, starting at key number `first`, at full speed.
     private static void fill(List<InetSocketAddress> addresses, KeySpace space, long first)
             throws IOException, InterruptedException {
         run(new Round(
@@ -116,7 +117,7 @@ final class BackgroundDrill {
                 Round.Aim.FILL));
     }
 
-    /// @param rate 0 for as fast as it goes
+    /// @param rate the requests per second, or 0 for full speed
     private Generator.Outcome load(Cluster cluster, double rate, long millis) throws IOException, InterruptedException {
         KeySpace space = plan.space();
         return run(new Round(

@@ -2,15 +2,15 @@ package io.murmur.load.background;
 
 import io.murmur.load.codec.KeySpace;
 
-/// The parameters of the background test.
+/// The parameters of the background work benchmark.
 ///
-/// @param turns each cluster is measured once in each
-/// @param missedKeys written while a node is paused
-/// @param isOfClients whether these keys are also used by the load, so that reads find replicas that lack them
-/// @param perSecond of the open loop; 0 for half of what a closed loop with as many connections reaches
-/// @param warmUpMillis of load for each cluster, before the first measurement
-/// @param phaseMillis duration of each measurement
-/// @param ratioMax limit for the median p99 with background work, divided by the one without
+/// @param turns the number of measurements of each cluster
+/// @param missedKeys the number of keys that are written while a node is paused
+/// @param isOfClients whether the load also uses the missed keys, so that reads find replicas that lack them
+/// @param perSecond the rate of the open loop; 0 for half the rate of a closed loop with the same connections
+/// @param warmUpMillis the duration of the load on each cluster before the first measurement
+/// @param phaseMillis the duration of each measurement
+/// @param ratioMax the limit for the median p99 with background work, divided by the median p99 without it
 record BackgroundPlan(
         int turns,
         KeySpace space,

@@ -13,8 +13,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The command line of the background test. Exit code 0: background work slows clients no more than allowed; 1:
-/// it does; 2: wrong options.
+/// The command `load-tests/run background-work`. It exits with 0 if background work slows clients no more than
+/// allowed, with 1 if it slows them more, and with 2 if the options are invalid.
 @Command(
         name = "load-tests/run background-work",
         mixinStandardHelpOptions = true,

@@ -5,9 +5,9 @@ import io.murmur.load.codec.Operation;
 import io.murmur.load.codec.Reply;
 import java.nio.ByteBuffer;
 
-/// Shifts the keys of another codec, so that the load uses other keys.
+/// A codec that adds an offset to each key number, so that a load uses a different range of keys.
 ///
-/// @param first the key that is used in place of key 0
+/// @param first the key number that replaces key 0
 record Behind(Codec codec, long first) implements Codec {
 
     @Override

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/// Three nodes of one [Kind] that are paused (SIGSTOP) during the turn of the other cluster. So they use no
-/// processor time, and their JVMs keep the compiled code.
+/// Three nodes of one [Kind]. They are paused (SIGSTOP) while the other cluster is measured, so they use no CPU time
+/// but their JVMs keep the compiled code.
 final class Cluster implements AutoCloseable {
 
     private static final int NODES = 3;
@@ -29,7 +29,7 @@ final class Cluster implements AutoCloseable {
     private final String program;
     private final MurmurFleet fleet;
 
-    /// A condition that is checked until it holds.
+    /// A condition that is polled until it holds.
     private interface Question {
         boolean holds() throws IOException;
     }
@@ -113,12 +113,12 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    /// Objects that the last node has fetched from others.
+    /// Returns the number of objects that the last node has fetched from other nodes.
     long fetched() throws IOException {
         return Gauges.of(fleet.httpServer(LAST)).sum("murmur_exchange_fetched_total");
     }
 
-    /// Rows that all nodes have read to find corruption.
+    /// Returns the number of rows that scrub has read on all nodes.
     long scrubbed() throws IOException {
         long rows = 0;
         for (int node = 0; node < NODES; node++) {
@@ -127,7 +127,7 @@ final class Cluster implements AutoCloseable {
         return rows;
     }
 
-    /// A paused process does not end when asked to, so all are resumed first.
+    /// Resumes all nodes before it stops them, because a paused process does not react to SIGTERM.
     @Override
     public void close() throws IOException {
         try (fleet) {

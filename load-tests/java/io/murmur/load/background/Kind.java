@@ -1,15 +1,14 @@
 package io.murmur.load.background;
 
-/// Which background work a cluster does. The configuration of its nodes sets it, except for the node that is
-/// paused.
+/// The background work that a cluster does. It is set by the nodes' configuration, and by pausing one node.
 enum Kind {
-    /// Neither announcements nor pages of scrub fall into a measurement.
+    /// No anti-entropy exchange and no scrub runs during a measurement.
     WITHOUT("without", """
         murmur.exchange.interval = 1 hour
         murmur.scrub.every = 365 days
         """, false),
-    /// Exchanges run as usual, scrub reads all rows in the shortest time that can be configured, and one node
-    /// has many writes to catch up with.
+    /// Anti-entropy runs as usual, scrub reads all rows as fast as can be configured, and one node has many writes
+    /// to catch up on.
     WITH("with", """
         murmur.scrub.every = 1 minute
         """, true);
@@ -32,7 +31,7 @@ enum Kind {
         return settings;
     }
 
-    /// Whether one node has missed the writes just before the measurement.
+    /// Returns whether one node misses the writes just before the measurement.
     boolean isBehind() {
         return isBehind;
     }

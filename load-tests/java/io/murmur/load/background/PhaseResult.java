@@ -8,10 +8,10 @@ import java.util.function.ToDoubleFunction;
 
 /// The result of one measurement.
 ///
-/// @param failed requests that were refused or not answered
-/// @param cores of the machine that were busy, with any process
-/// @param fetched objects that the node that was paused, if any, fetched from others meanwhile
-/// @param scrubbed rows that all nodes read meanwhile to find corruption
+/// @param failed the number of requests that were rejected or got no reply
+/// @param cores the number of cores that all processes of the machine kept busy
+/// @param fetched the objects that the previously paused node, if any, fetched during the measurement
+/// @param scrubbed the rows that scrub read on all nodes during the measurement
 record PhaseResult(Kind kind, double p50, double p99, long failed, double cores, long fetched, long scrubbed) {
 
     static PhaseResult of(Kind kind, Generator.Outcome outcome, double cores, long fetched, long scrubbed) {
@@ -39,7 +39,7 @@ record PhaseResult(Kind kind, double p50, double p99, long failed, double cores,
                 scrubbed);
     }
 
-    /// The medians of all turns, and their ratios to those without background work.
+    /// Formats the medians of all turns, and their ratios to the medians without background work.
     static String summary(List<PhaseResult> phases, Kind kind) {
         return String.format(
                 Locale.ROOT,
@@ -51,7 +51,7 @@ record PhaseResult(Kind kind, double p50, double p99, long failed, double cores,
                 ratio(phases, kind, PhaseResult::p99));
     }
 
-    /// The median of one kind, divided by the one without background work.
+    /// Returns the median for one kind, divided by the median without background work.
     static double ratio(List<PhaseResult> phases, Kind kind, ToDoubleFunction<PhaseResult> figure) {
         return median(phases, kind, figure) / median(phases, Kind.WITHOUT, figure);
     }

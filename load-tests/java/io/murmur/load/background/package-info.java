@@ -1,9 +1,10 @@
-/// Measures how much background work slows clients: an open loop of reads and writes at three nodes, by turns
-/// with and without exchanges, scrub, and a node that catches up with many missed writes.
+/// Measures how much background work slows down clients (`load-tests/run background-work`).
 ///
-/// Entry: [BackgroundTest] (`load-tests/run background-work`).
+/// An open loop of reads and writes runs on three nodes, alternately with and without background work: anti-entropy,
+/// scrub, and a node that catches up on many missed writes. The measurement starts 3 s after the missed keys were
+/// written.
 ///
-/// The load is measured 3 s after the missed keys were written.
+/// Start reading at [BackgroundTest].
 @NullMarked
 package io.murmur.load.background;
 

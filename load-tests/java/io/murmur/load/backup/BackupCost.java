@@ -72,10 +72,10 @@ public final class BackupCost implements Callable<Integer> {
 
     private Path data = Path.of("");
 
-    /// A program that has ended with exit code 0.
+    /// The result of a program that exited with 0.
     ///
-    /// @param peakMebibytes of resident memory
-    /// @param nodeMebibytes the most resident memory that a node had meanwhile
+    /// @param peakMebibytes the peak resident memory of the program
+    /// @param nodeMebibytes the highest resident memory of any node while the program ran
     private record Ran(double seconds, long peakMebibytes, long nodeMebibytes, String output) {
 
         double uploaded() {
@@ -137,12 +137,13 @@ public final class BackupCost implements Callable<Integer> {
         return new Questions(fleet, options.program(), List.of(), List.of(), LIMIT_MILLIS);
     }
 
-    /// Both ways of loading use the leader, so that neither pays for forwarding by chance.
+    /// Returns the node to connect to. With `raft`, both ways of loading use the leader, so that neither of them
+    /// pays for forwarding by chance.
     private int entryOf(MurmurFleet fleet) throws IOException {
         return protocol.equals("raft") ? Leader.of(fleet) : 0;
     }
 
-    /// Writes one of `step` keys.
+    /// Writes every `step`-th key with `redis-cli --pipe`.
     private Ran pipe(MurmurFleet fleet, int step) throws IOException, InterruptedException {
         Path commands = data.resolve("commands");
         Random random = new Random(step);
@@ -169,7 +170,7 @@ public final class BackupCost implements Callable<Integer> {
         }
         String first = value.substring(0, VALUE_BYTES / 2);
         String second = value.substring(VALUE_BYTES / 2);
-        // The second term lets every hundredth key have all types too.
+        // The second term ensures that a selection of every hundredth key also includes all types.
         return switch ((number + number / 100) % 4) {
             case 0 -> List.of("SET", key, value, "EX", "86400");
             case 1 -> List.of("HSET", key, "a", first, "b", second);
@@ -180,7 +181,7 @@ public final class BackupCost implements Callable<Integer> {
 
     private Ran backUpBesideClient(MurmurFleet fleet, String target)
             throws IOException, InterruptedException, ExecutionException {
-        // The first stretch lets the nodes finish the work that the load has left.
+        // The first period lets the nodes finish the work that is left over from loading.
         for (String name : List.of("after the load", "without a backup")) {
             long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(BASELINE_SECONDS);
             findings.say("client " + name + ": " + latencies(fleet, () -> System.nanoTime() - endNanos >= 0));
@@ -191,7 +192,8 @@ public final class BackupCost implements Callable<Integer> {
         return report("first backup", backup.get());
     }
 
-    /// One client writes one key and reads random ones, with a pause of a millisecond after each request.
+    /// Measures the latency of one client that writes one key and reads random keys. The client pauses for a
+    /// millisecond after each request.
     private String latencies(MurmurFleet fleet, BooleanSupplier isOver) throws IOException {
         List<Long> nanos = new ArrayList<>();
         Random random = new Random(0);

@@ -11,7 +11,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Fills the stores, warms them up, and measures first the closed loops by turns, then the open ones.
+/// Runs the comparison. Fills the stores and warms them up, then measures the closed loops and finally the open
+/// loops. The stores take turns.
 final class Bench {
 
     private static final double OPEN_RATE_STEP = 100;
@@ -85,7 +86,8 @@ final class Bench {
         return scenarios;
     }
 
-    /// All stores get the same rate, since latencies at different rates cannot be compared.
+    /// Returns the open-loop scenarios. All stores get the same rate, because latencies at different rates cannot
+    /// be compared.
     private List<Scenario> openScenarios() {
         List<Scenario> scenarios = new ArrayList<>();
         for (Scenario closed : closedScenarios()) {

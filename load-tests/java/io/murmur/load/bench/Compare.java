@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/// The command line of the comparison.
+/// The command `load-tests/run compare`, which measures Murmur beside other stores or builds.
 @Command(
         name = "load-tests/run compare",
         mixinStandardHelpOptions = true,
@@ -259,7 +259,7 @@ public final class Compare implements Callable<Integer> {
         return Objects.requireNonNull(before, "--before is missing");
     }
 
-    /// The default namespace has leaders: one, or one for each partition.
+    /// Starts a cluster whose default namespace uses `raft`, with either one leader or one leader per partition.
     private static Target led(String name, Path script, Path folder) throws IOException {
         String together = name.startsWith("raft") ? "on" : "off";
         MurmurFleet fleet = fleet(script, folder, "protocol = raft, together = " + together);
@@ -273,7 +273,8 @@ public final class Compare implements Callable<Integer> {
         return new MurmurFleet(script.toAbsolutePath(), folder, Map.of(), settings);
     }
 
-    /// All connections of clients and between nodes are encrypted. `optional` lets the meters in without.
+    /// Starts a cluster that encrypts client connections and the connections between nodes. The setting `optional`
+    /// lets the measuring code connect without TLS.
     private static Target encrypted(String name, Path script, Path folder) throws IOException {
         TlsFiles files = new TestCertificates(Files.createDirectories(folder)).issue("node", "127.0.0.1");
         String settings = """

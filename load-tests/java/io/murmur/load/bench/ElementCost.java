@@ -22,8 +22,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// One client changes single elements of large collections: at each node of Murmur, and at a Redis that waits for one
-/// replica. They take turns, so that all see the same machine.
+/// Measures how long one client takes to change a single element of a large collection. It measures each Murmur node,
+/// and a Redis that waits for one replica. The servers take turns, so that changing conditions affect them equally.
 @Command(
         name = "load-tests/run element-cost",
         mixinStandardHelpOptions = true,
@@ -101,7 +101,7 @@ public final class ElementCost implements Callable<Integer> {
         }
     }
 
-    /// Nanoseconds by command and server. Redis is the first server.
+    /// Returns the latencies in nanoseconds, by command and server. Redis is the first server.
     private long[][][] measure(List<InetSocketAddress> servers, int turns) throws IOException {
         long[][][] nanos = new long[COMMANDS.size()][servers.size()][turns * TURN];
         for (int turn = 0; turn < turns * servers.size(); turn++) {

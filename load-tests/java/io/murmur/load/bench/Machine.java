@@ -12,7 +12,7 @@ public final class Machine {
 
     private Machine() {}
 
-    /// Processor, system and Java.
+    /// Describes the processor, the operating system and the Java version.
     public static String description() throws IOException {
         String model = Files.readAllLines(Path.of("/proc/cpuinfo")).stream()
                 .filter(line -> line.startsWith("model name"))
@@ -24,7 +24,7 @@ public final class Machine {
                 + System.getProperty("java.version") + " for the generator";
     }
 
-    /// The memory that processes do not use, and that the kernel can therefore use to cache files.
+    /// Returns the memory that no process uses, and that the kernel can therefore use to cache files.
     public static long availableMib() throws IOException {
         return Files.readAllLines(Path.of("/proc/meminfo")).stream()
                 .filter(line -> line.startsWith("MemAvailable:"))
@@ -32,9 +32,9 @@ public final class Machine {
                 .sum();
     }
 
-    /// The first line that a program prints for `--version`.
+    /// Returns the first line that a program prints for `--version`.
     ///
-    /// @throws IOException if it is not installed
+    /// @throws IOException if the program is not installed
     public static String version(String program) throws IOException {
         return Commands.run(List.of(program, "--version"))
                 .output()
@@ -43,9 +43,9 @@ public final class Machine {
                 .orElse(program);
     }
 
-    /// The file system of a folder.
+    /// Describes the file system of a directory.
     ///
-    /// @throws IOException if `folder` is in memory, where syncs cost nothing
+    /// @throws IOException if the file system is in memory, where syncs cost nothing
     public static String disk(Path folder) throws IOException {
         FileStore store = Files.getFileStore(folder);
         if (store.type().equals("tmpfs") || store.type().equals("ramfs")) {

@@ -7,13 +7,13 @@ import java.util.function.ToDoubleFunction;
 
 /// The result of one round. CPU time is in microseconds of one core.
 ///
-/// @param serverMicros CPU time of the store's processes, 0 if they are unknown
-/// @param ownMicros CPU time of the generator
-/// @param machineMicros CPU time of the whole machine
-/// @param sent requests that were sent in that time, whatever their result
-/// @param refused failures that were answered with an error
-/// @param memoryMib resident memory at the end, of the server that uses most
-/// @param effort work that the servers did in that time
+/// @param serverMicros the CPU time of the store's processes, or 0 if they are unknown
+/// @param ownMicros the CPU time of the load generator
+/// @param machineMicros the CPU time of the whole machine
+/// @param sent the requests that were sent during the round, whatever their result
+/// @param refused the failed requests that got an error reply
+/// @param memoryMib the highest resident memory of any server at the end
+/// @param effort the work that the servers did during the round
 public record Measurement(
         double perSecond,
         double p50Millis,
@@ -56,22 +56,22 @@ public record Measurement(
         return (double) serverMicros / Math.max(1, operations);
     }
 
-    /// Cores the generator kept busy.
+    /// Returns the number of cores that the load generator kept busy.
     public double ownCores() {
         return ownMicros * NANOS_PER_MICRO / nanos;
     }
 
-    /// Cores kept busy by the store's processes.
+    /// Returns the number of cores that the store's processes kept busy.
     public double serverCores() {
         return serverMicros * NANOS_PER_MICRO / nanos;
     }
 
-    /// Cores kept busy by all others: the stores that wait for their turn, and unrelated processes.
+    /// Returns the number of cores that other processes kept busy, including the stores that wait for their turn.
     public double otherCores() {
         return Math.max(0, (machineMicros - serverMicros - ownMicros) * NANOS_PER_MICRO / nanos);
     }
 
-    /// The median of one figure; for an even number of rounds, the mean of the middle two.
+    /// Returns the median of one figure. For an even number of rounds, that is the mean of the middle two.
     public static double median(List<Measurement> rounds, ToDoubleFunction<Measurement> figure) {
         double[] sorted = rounds.stream().mapToDouble(figure).sorted().toArray();
         int middle = sorted.length / 2;

@@ -21,13 +21,13 @@ public final class Meter implements Watch {
     private ClusterEffort effort = ClusterEffort.UNKNOWN;
     private long memoryMib;
 
-    /// @param efforts tells the work of the servers since they started
+    /// @param efforts reports the work that the servers have done since they started
     public Meter(List<Long> pids, ClusterEffort.Source efforts) {
         this.pids = pids;
         this.efforts = efforts;
     }
 
-    /// CPU time is read first, since reading the rest takes some.
+    /// Reads the CPU time first, because reading the other counters uses CPU time.
     @Override
     public void started() {
         try {
@@ -38,7 +38,7 @@ public final class Meter implements Watch {
         effort = readEffort();
     }
 
-    /// Unknown if the servers are too busy to answer.
+    /// Reads the servers' counters. The result is unknown if the servers are too busy to reply.
     private ClusterEffort readEffort() {
         try {
             return efforts.read();
@@ -80,7 +80,7 @@ public final class Meter implements Watch {
         return effort;
     }
 
-    /// Resident memory of the server that uses most.
+    /// Returns the highest resident memory of any server.
     long memoryMib() {
         return memoryMib;
     }

@@ -10,9 +10,10 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The counters and collections that `redis-benchmark` uses, under the names that it gives them.
+/// Creates and checks the counters and collections that `redis-benchmark` uses.
 ///
-/// Its strings have the same names as the keys of the generator, which writes them.
+/// The strings of `redis-benchmark` have the same names as the keys of the load generator, so the generator writes
+/// them.
 final class PipelineData {
 
     private static final int TIMEOUT_MILLIS = 60_000;

@@ -37,7 +37,8 @@ final class RedisBenchmark {
             return new Run(0, 0, 0, 0, 0, error);
         }
 
-        /// A failed run counts as one refusal, because the program stops at the first error reply.
+        /// Converts this run to a measurement. A failed run counts as one rejected request, because the program
+        /// stops at the first error reply.
         Measurement measured(Meter meter) {
             long failures = error.isEmpty() ? 0 : 1;
             return new Measurement(
@@ -72,17 +73,17 @@ final class RedisBenchmark {
         this.output = output;
     }
 
-    /// The options that define the load.
+    /// Returns the options of `redis-benchmark` that define the load.
     static String options(KeySpace space) {
         return "-c " + CONNECTIONS + " -P " + DEPTH + " -r " + space.keys() + " -d " + space.valueBytes();
     }
 
-    /// Enough requests for about this time, in whole pipelines for all connections.
+    /// Returns the number of requests for a run of about `seconds`, rounded to whole pipelines on all connections.
     static long requests(double perSecond, double seconds) {
         return Math.max(1, Math.round(perSecond * seconds / REQUESTS_MIN)) * REQUESTS_MIN;
     }
 
-    /// The requests of all successful runs of a test.
+    /// Returns the total number of requests in all successful runs of a test.
     long acknowledged(Workload test) {
         return acknowledged.getOrDefault(test, 0L);
     }

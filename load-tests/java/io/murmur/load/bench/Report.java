@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// The results as Markdown.
+/// Formats the results of a comparison as Markdown.
 final class Report {
 
     private static final List<String> COLUMNS = List.of(
@@ -26,7 +26,7 @@ final class Report {
 
     private Report() {}
 
-    /// @param conditions facts about machine and run, a line each
+    /// @param conditions facts about the machine and the run, one per line
     static String of(Results<Scenario> results, List<Target> targets, List<String> conditions) {
         StringBuilder text = new StringBuilder("# Comparison\n\n");
         conditions.forEach(line -> text.append("- ").append(line).append('\n'));
@@ -68,7 +68,7 @@ final class Report {
                 rounds.stream().mapToLong(Measurement::failures).sum());
     }
 
-    /// The throughput of the first store divided by that of each other one, for closed loops.
+    /// Formats the throughput of the first store relative to each other store, for closed loops.
     private static String ratios(Results<Scenario> results) {
         StringBuilder text = new StringBuilder();
         for (Scenario scenario : results.steps()) {

@@ -46,7 +46,7 @@ final class ReportTest {
         assertEquals(3, Measurement.median(rounds, Measurement::perSecond));
     }
 
-    /// One second of load that keeps 2 cores busy in all, of which the generator takes a tenth of one.
+    /// Returns one second of load that keeps two cores busy in total. The generator uses a tenth of a core.
     private static Measurement measurement(long perSecond, long failures, long serverMicros) {
         return new Measurement(
                 perSecond,

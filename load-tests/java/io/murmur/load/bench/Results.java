@@ -7,9 +7,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 
-/// All rounds, by step and store, in the order of their first round.
+/// The measurements of all rounds, grouped by step and store. Steps and stores keep the order in which they were
+/// added.
 ///
-/// @param <S> type of a step: a kind of load, or a point on a curve
+/// @param <S> the type of a step: a kind of load, or a point on a curve
 public final class Results<S> {
 
     private final Map<S, Map<String, List<Measurement>>> rounds = new LinkedHashMap<>();

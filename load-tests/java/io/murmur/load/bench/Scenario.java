@@ -2,16 +2,16 @@ package io.murmur.load.bench;
 
 import java.util.Locale;
 
-/// One kind of load, which is a row of the report for each store.
+/// One kind of load. The report has a row for each scenario and store.
 ///
 /// @param readPercent 0 for writes only, 100 for reads only
-/// @param loose whether one server may answer reads alone
-/// @param depth requests that may be under way on a connection
-/// @param perSecond requests per second of an open loop, 0 for a closed one
-/// @param flood whether that is more than the store can serve, so that only requests answered in time count
+/// @param loose whether a single server may reply to a read without asking the others
+/// @param depth the maximum number of requests in flight on a connection
+/// @param perSecond the request rate of an open loop, or 0 for a closed loop
+/// @param flood whether the rate exceeds the store's capacity, in which case only timely replies count
 public record Scenario(int readPercent, boolean loose, int connections, int depth, double perSecond, boolean flood) {
 
-    /// One request at a time on each connection.
+    /// Creates a scenario with one request at a time on each connection.
     public Scenario(int readPercent, boolean loose, int connections, double perSecond) {
         this(readPercent, loose, connections, 1, perSecond, false);
     }

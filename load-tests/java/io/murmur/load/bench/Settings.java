@@ -4,13 +4,13 @@ import java.util.List;
 
 /// The parameters of the comparison.
 ///
-/// @param warmUpSeconds of each store, divided among its kinds of load
-/// @param rounds measured rounds of each scenario and store
-/// @param seconds recorded time of a round
-/// @param readPercents kinds of load: 0 writes, 100 reads, between them a mixture
-/// @param looseReads whether reads that one server answers alone are measured, too
-/// @param openShares rates of open loops, as shares of what the slowest store reaches in a closed loop
-/// @param openRates rates of open loops, in requests per second
+/// @param warmUpSeconds the warm-up time of each store, which is divided among the kinds of load
+/// @param rounds the number of measured rounds for each scenario and store
+/// @param seconds the measured time of a round
+/// @param readPercents the kinds of load: 0 for writes, 100 for reads, and other values for a mix
+/// @param looseReads whether reads from a single server are measured too
+/// @param openShares the rates of open loops, as fractions of the slowest store's closed-loop rate
+/// @param openRates the rates of open loops, in requests per second
 record Settings(
         long keys,
         int valueBytes,

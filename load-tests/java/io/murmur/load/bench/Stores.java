@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// Three nodes of Murmur, and of each other store that is installed.
+/// Starts and stops three nodes of Murmur, and three nodes of each other store that is installed.
 public final class Stores implements AutoCloseable {
 
     private final List<String> chosen;
@@ -29,9 +29,9 @@ public final class Stores implements AutoCloseable {
 
     /// Starts the stores.
     ///
-    /// @param chosen names of the stores to start
-    /// @param murmur its start script
-    /// @param folder for the data of all stores
+    /// @param chosen the names of the stores to start
+    /// @param murmur Murmur's start script
+    /// @param folder the directory for the data of all stores
     public Stores(List<String> chosen, Path murmur, Path folder) throws IOException {
         this.chosen = List.copyOf(chosen);
         MurmurFleet fleet = new MurmurFleet(murmur.toAbsolutePath(), folder.resolve("murmur"), Map.of());
@@ -66,7 +66,7 @@ public final class Stores implements AutoCloseable {
         descriptions.add(target.name() + " (" + version(name, answer.output()) + "): " + target.description());
     }
 
-    /// The first three words of the line that begins with the name. The other lines are about builds and
+    /// Returns the first three words of the line that begins with `name`. The other lines describe builds and
     /// libraries.
     static String version(String name, String output) {
         return output.lines()
@@ -80,7 +80,7 @@ public final class Stores implements AutoCloseable {
         return targets;
     }
 
-    /// A line for each store with its version, also for those that are not installed.
+    /// Returns one line for each store, with its version or a note that it is not installed.
     public List<String> descriptions() {
         return descriptions;
     }

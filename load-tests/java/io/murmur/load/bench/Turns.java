@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/// Runs load on several stores, one at a time.
+/// Runs load on several stores, one store at a time.
 ///
-/// Every other round visits the stores in reverse order, so that none always runs after the same other one.
+/// Every other round visits the stores in reverse order, so that a store does not always follow the same store.
 public final class Turns {
 
     private static final long LEAD_MILLIS = 500;
-    /// Time until the greatest possible number of requests is under way.
+    /// The time until an overload has reached the maximum number of requests in flight.
     private static final long FLOOD_LEAD_MILLIS = 2_000;
     private static final double FILL_SECONDS_MAX = 3_600;
 
@@ -33,8 +33,8 @@ public final class Turns {
         void measure(S step, Target target, int round) throws IOException, InterruptedException;
     }
 
-    /// @param seconds recorded time of a round
-    /// @param threads of the generator
+    /// @param seconds the measured time of a round
+    /// @param threads the number of threads of the load generator
     public Turns(KeySpace space, double seconds, int threads, Consumer<String> progress) {
         this.space = space;
         this.seconds = seconds;
@@ -42,7 +42,7 @@ public final class Turns {
         this.progress = progress;
     }
 
-    /// Measures every store at each step, and all steps in each round.
+    /// Measures every store at every step, and repeats that for each round.
     public static <S> void each(int rounds, List<S> steps, List<Target> targets, Visit<S> visit)
             throws IOException, InterruptedException {
         for (int index = 0; index < rounds; index++) {
@@ -57,7 +57,7 @@ public final class Turns {
 
     /// Writes every key once.
     ///
-    /// @param writes number of connections, and of requests under way on each
+    /// @param writes gives the number of connections, and the number of requests in flight on each
     public void fill(Target target, Scenario writes) throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         Tally tally = generator

@@ -18,7 +18,7 @@ enum Workload {
     RAFT_READS(Group.RAFT, 0.55, 0.8),
     ACTIVE_WRITES(Group.ACTIVE, 1.7, 2.5);
 
-    /// Appended to the name of a store that runs the other build.
+    /// The suffix for the name of a store that runs the `--before` build.
     static final String BEFORE = "-before";
 
     static final String NAMES = "all, pipelines (set, get, incr, lpush, hset, zadd), raft (raft-writes, raft-reads),"
@@ -42,7 +42,7 @@ enum Workload {
         this.aim = aim;
     }
 
-    /// The rows that a comma-separated list of rows and groups selects, in the order of the table.
+    /// Returns the rows that a comma-separated list of rows and groups selects, in the order of the table.
     ///
     /// @throws IllegalArgumentException if a name is unknown
     static List<Workload> named(String names) {
@@ -64,7 +64,7 @@ enum Workload {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /// The name on the command line. For a pipeline it is also the name of the test in `redis-benchmark`.
+    /// Returns the name on the command line. For a pipeline, it is also the name of the test in `redis-benchmark`.
     String shownName() {
         return shown(this);
     }
@@ -82,12 +82,12 @@ enum Workload {
         return group == Group.PIPELINES;
     }
 
-    /// The load of the generator, for a row that is not pipelined.
+    /// Returns the generator's load for a row that is not pipelined.
     Scenario scenario() {
         return new Scenario(this == RAFT_READS ? 100 : 0, false, CONNECTIONS, 0);
     }
 
-    /// The name of the Murmur cluster.
+    /// Returns the name of the Murmur cluster that runs this row.
     String store() {
         return group == Group.ACTIVE ? "active" : "raft";
     }

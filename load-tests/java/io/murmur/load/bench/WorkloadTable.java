@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/// Judges the rounds of each [Workload] and formats them as Markdown.
+/// Compares the results of each [Workload] with its goal, and formats them as Markdown.
 final class WorkloadTable {
 
     private final Results<Workload> results;
@@ -16,7 +16,7 @@ final class WorkloadTable {
         this.hasBefore = hasBefore;
     }
 
-    /// Whether every row reached its required ratio without a failed request.
+    /// Returns whether every row reached its required ratio without a failed request.
     boolean passes() {
         return results.steps().stream().allMatch(row -> isValid(row) && ratio(row, row.store()) >= row.required());
     }

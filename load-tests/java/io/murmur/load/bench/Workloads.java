@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Runs `compare --workloads`: fills the stores, warms them up, measures each [Workload] by turns, and checks
-/// the data.
+/// Runs `compare --workloads`. Fills the stores, warms them up, measures each [Workload] on one store after another,
+/// and checks the data.
 final class Workloads {
 
     /// Each pass runs all rows, so that the JIT compiler has seen them all before it settles.
@@ -37,10 +37,11 @@ final class Workloads {
     private final Turns turns;
     private final Map<String, RedisBenchmark> benchmarks = new HashMap<>();
 
-    /// Stores with a failed run of `redis-benchmark`. How many of its requests they executed is unknown.
+    /// The stores with a failed run of `redis-benchmark`. It is unknown how many requests of that run they
+    /// executed.
     private final Set<String> interrupted = new HashSet<>();
 
-    /// @param folder for the output of `redis-benchmark`
+    /// @param folder the directory for the output of `redis-benchmark`
     Workloads(List<Workload> rows, Settings settings, List<Target> targets, Path folder, Consumer<String> progress) {
         this.rows = rows;
         this.settings = settings;
@@ -53,9 +54,9 @@ final class Workloads {
         }
     }
 
-    /// The versions of the other programs that `rows` need.
+    /// Returns the versions of the other programs that `rows` need.
     ///
-    /// @throws IOException if one is not installed
+    /// @throws IOException if a program is not installed
     static List<String> versions(List<Workload> rows) throws IOException {
         List<String> programs = rows.stream()
                 .flatMap(row -> row.isPipelined()
@@ -70,7 +71,7 @@ final class Workloads {
         return versions;
     }
 
-    /// Facts about the loads, a line each.
+    /// Returns facts about the loads, one per line.
     List<String> conditions() {
         return List.of(
                 "pipelines: " + RedisBenchmark.PROGRAM + " " + RedisBenchmark.options(space)
@@ -146,7 +147,8 @@ final class Workloads {
         return Objects.requireNonNull(benchmarks.get(target.name()));
     }
 
-    /// Describes each store whose data does not match its replies to pipelines. The other build is not judged.
+    /// Describes each store whose data does not match its replies to the pipelines. The `--before` build is not
+    /// checked.
     List<String> faults() {
         List<String> faults = new ArrayList<>();
         for (Target target : targets) {

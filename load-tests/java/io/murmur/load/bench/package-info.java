@@ -1,7 +1,8 @@
-/// The comparison of Murmur with other stores: the order of the rounds, and the table of the results.
+/// Compares Murmur with other stores (`load-tests/run compare`). This package schedules the rounds and formats the
+/// results.
 ///
-/// All stores run at the same time and take turns, round by round, so that a change of the machine affects all
-/// of them. Each figure is the median of the rounds. Entry: [Compare].
+/// All stores are up at the same time and take turns in each round, so that changing conditions on the machine affect
+/// all of them. Each figure is the median of the rounds. Start reading at [Compare].
 @NullMarked
 package io.murmur.load.bench;
 

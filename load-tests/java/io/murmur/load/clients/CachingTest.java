@@ -22,12 +22,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// The command line of the test of client-side caches. Exit code 0: every cache was used, and none served an old value
-/// for too long; 1: otherwise; 2: wrong options.
+/// The command `load-tests/run client-caching`, which checks client-side caches. It exits with 0 if every cache was
+/// used and none served an old value for too long, with 1 otherwise, and with 2 if the options are invalid.
 ///
-/// One node takes the writes, a reader is connected to the second, and the third is killed. Later the reader's node is
-/// killed, too. The reader prints `ready`, then `served KEY VALUE MILLIS` for the last read that returned each
-/// value. It prints `reads COUNT` and ends when all keys have the value `end`.
+/// The first node receives the writes, and a reader program is connected to the second node. The third node is
+/// killed, and later the reader's node too. The reader prints `ready`, and then `served KEY VALUE MILLIS` for the
+/// last read that returned each value. When all keys have the value `end`, it prints `reads COUNT` and exits.
 @Command(
         name = "load-tests/run client-caching",
         mixinStandardHelpOptions = true,
@@ -42,7 +42,7 @@ public final class CachingTest implements Callable<Integer> {
     private static final int START_SECONDS = 300;
     private static final int END_SECONDS = 10;
 
-    /// The bound of the documentation, and a little time for the client.
+    /// The documented bound on staleness, plus a margin for the client.
     private static final long STALE_MILLIS_MAX = 1_200;
 
     private static final double HIT_SHARE_MIN = 0.5;

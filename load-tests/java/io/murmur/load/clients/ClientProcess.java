@@ -13,10 +13,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// A client program in a process of its own, and the lines that it has printed. It ends with this process.
+/// Runs a client program as a child process and collects its output. The child is killed when this JVM exits.
 final class ClientProcess implements AutoCloseable {
 
-    /// The exit code of a start script if something must be installed first. The script prints what.
+    /// The exit code of a start script that lacks a prerequisite. The script prints what must be installed.
     static final int NOT_INSTALLED = 69;
 
     private static final Path CLIENTS = Path.of("load-tests/checks/clients.d");
@@ -34,9 +34,9 @@ final class ClientProcess implements AutoCloseable {
 
     /// Starts a client.
     ///
-    /// @param name of its folder
-    /// @param addresses of the nodes
-    /// @param data folder for what it writes to its standard error
+    /// @param name the name of the client's directory in `clients.d`
+    /// @param addresses the addresses of the nodes
+    /// @param data the directory for the client's standard error
     ClientProcess(String name, List<InetSocketAddress> addresses, Path data) throws IOException {
         this(commandOf(name, addresses), data.resolve(name + ".err"));
     }
@@ -59,12 +59,12 @@ final class ClientProcess implements AutoCloseable {
         return command;
     }
 
-    /// The prefix of its keys.
+    /// Returns the prefix of a client's keys.
     static String prefix(String name) {
         return name + ":";
     }
 
-    /// The names of all clients.
+    /// Returns the names of all clients.
     static List<String> all() throws IOException {
         try (Stream<Path> found = Files.list(CLIENTS)) {
             return found.map(path -> String.valueOf(path.getFileName()))
@@ -89,9 +89,9 @@ final class ClientProcess implements AutoCloseable {
         }
     }
 
-    /// Waits until it prints a line that begins with `text`.
+    /// Waits until the program prints a line that begins with `text`.
     ///
-    /// @return false if it ends before, or the time is up
+    /// @return false if the program exits first, or on timeout
     boolean awaitLine(String text, int seconds) {
         long limitNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (lines.stream().noneMatch(line -> line.text().startsWith(text))) {
@@ -103,9 +103,9 @@ final class ClientProcess implements AutoCloseable {
         return true;
     }
 
-    /// Waits until it ends.
+    /// Waits until the program exits.
     ///
-    /// @return its exit code; -1 if the time is up
+    /// @return the exit code, or -1 on timeout
     int awaitEnd(int seconds) throws InterruptedException {
         boolean ended = process.waitFor(seconds, TimeUnit.SECONDS);
         if (ended) {
@@ -118,13 +118,13 @@ final class ClientProcess implements AutoCloseable {
         return List.copyOf(lines);
     }
 
-    /// The end of its standard error.
+    /// Returns the last lines of the program's standard error.
     String errorOutput() throws IOException {
         List<String> all = Files.readAllLines(errorOutput);
         return String.join("\n", all.subList(Math.max(0, all.size() - COMPLAINT_LINES_MAX), all.size()));
     }
 
-    /// Also kills the processes that its start script has started.
+    /// Kills the start script and all processes that it has started.
     private void kill() {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly();

@@ -3,33 +3,34 @@ package io.murmur.load.clients;
 import java.util.List;
 import java.util.Locale;
 
-/// The result of one client program.
+/// The result of one client program. A *turn* is one iteration of the program's loop of writing and reading a key.
 ///
-/// @param name of its folder
-/// @param version as the client reports it
-/// @param steps how many it has passed, of [#STEPS]
+/// @param name the name of the client's directory
+/// @param version the version that the client reports
+/// @param steps the number of passed steps, out of [#STEPS]
 /// @param outage the longest time between two turns while the node was down, in seconds
-/// @param comeback the same from when the node served again
-/// @param fault why it has not passed; empty if it has
-/// @param isInstalled false if it could not start; the fault says what it needs
+/// @param comeback the longest time between two turns after the node was serving again, in seconds
+/// @param fault the reason why the client failed; empty if it passed
+/// @param isInstalled false if the client could not start, in which case `fault` names the missing prerequisite
 record ClientResult(
         String name, String version, int steps, double outage, double comeback, String fault, boolean isInstalled) {
 
-    /// Number of steps of a client program.
+    /// The number of steps of a client program.
     static final int STEPS = 13;
 
-    /// What happened to the node meanwhile, by [System#nanoTime]. All are 0 if the client did not get that far.
+    /// When the node was killed, when it served again, and when the run ended, by [System#nanoTime]. All are 0 if
+    /// the client failed earlier.
     record Outage(long killedNanos, long servedNanos, long endNanos) {}
 
-    /// The result of a client that could not start.
+    /// Returns the result for a client that could not start.
     static ClientResult missing(String name, String needs) {
         return new ClientResult(name, "-", 0, 0, 0, needs, false);
     }
 
     /// Checks the lines that a client printed.
     ///
-    /// @param gapMax seconds without a turn that are allowed
-    /// @param complaint what went wrong with its process; empty if nothing did
+    /// @param gapMax the longest allowed time between two turns, in seconds
+    /// @param complaint the error of the client's process; empty if there was none
     static ClientResult of(String name, List<ClientProcess.Line> lines, Outage times, double gapMax, String complaint) {
         List<String> texts = lines.stream().map(ClientProcess.Line::text).toList();
         String version = texts.stream()
@@ -56,7 +57,7 @@ record ClientResult(
         return new ClientResult(name, version, steps, outage, comeback, fault, true);
     }
 
-    /// The longest time between two turns that overlaps the interval between `from` and `until`.
+    /// Returns the longest gap between two turns that overlaps the interval from `from` to `until`.
     private static double longestGap(List<Long> turns, long from, long until) {
         long longest = 0;
         long last = from;
@@ -73,7 +74,7 @@ record ClientResult(
         return fault.isEmpty();
     }
 
-    /// The head of the table that [#line] continues.
+    /// Returns the header of the table whose rows [#line] formats.
     static String head() {
         return String.format(
                 "%-14s %-9s %-6s %14s %14s", "client", "version", "steps", "gap, node dead", "gap, node back");

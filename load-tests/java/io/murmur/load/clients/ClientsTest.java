@@ -13,8 +13,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// The command line of the test with clients in other languages. Exit code 0: all requested clients have
-/// passed; 1: some have not; 2: wrong options.
+/// The command `load-tests/run clients`, which tests Redis client libraries of several languages. It exits with 0 if
+/// all requested clients pass, with 1 if one fails, and with 2 if the options are invalid.
 @Command(
         name = "load-tests/run clients",
         mixinStandardHelpOptions = true,

@@ -8,11 +8,11 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The commands and answers on one connection before the client first accesses data, as lines of a transcript
-/// (`HandshakeTest`).
+/// The commands and replies on one connection before the client first accesses data, as lines of a transcript for
+/// `HandshakeTest`.
 ///
-/// Answers are reduced to the parts that every run has in common: a port becomes `*`, and long answers are cut
-/// off. For two threads: one adds the commands of the client, the other the answers of the server.
+/// Replies are reduced to the parts that are equal in every run: a port becomes `*`, and long replies are truncated.
+/// Two threads use an instance. One adds the client's commands, and the other adds the server's replies.
 final class Conversation {
 
     /// Groups of commands that do not access data.
@@ -30,9 +30,9 @@ final class Conversation {
         this.commands = commands;
     }
 
-    /// The client sent a command.
+    /// Records a command from the client.
     ///
-    /// @param shown the command as `ReplyReader` shows it
+    /// @param shown the command as `ReplyReader` formats it
     synchronized void addCommand(String shown) {
         List<String> words = List.of(shown.substring(2, shown.length() - 2).split("\", \"", -1));
         CommandFacts facts = commands.find(words.getFirst().toUpperCase(Locale.ROOT));
@@ -48,9 +48,9 @@ final class Conversation {
         }
     }
 
-    /// The server answered the first command that has no answer yet.
+    /// Records the server's reply to the oldest pending command.
     ///
-    /// @param shown the answer as `ReplyReader` shows it
+    /// @param shown the reply as `ReplyReader` formats it
     synchronized void addAnswer(String shown) {
         if (unanswered > 0) {
             unanswered--;
@@ -63,7 +63,7 @@ final class Conversation {
         return flat.length() <= ANSWER_CHARACTERS_MAX ? flat : flat.substring(0, BEGINNING_CHARACTERS) + "*";
     }
 
-    /// Those of `all` whose commands are not the beginning of another one's.
+    /// Returns the conversations whose commands are not a prefix of another conversation's commands.
     static List<Conversation> different(List<Conversation> all) {
         List<Conversation> kept = new ArrayList<>();
         for (Conversation conversation : all) {

@@ -27,7 +27,7 @@ final class Recorder {
     private final Path folder;
     private final CommandTable commands;
 
-    /// @param folder for the standard error of clients
+    /// @param folder the directory for the clients' standard error
     Recorder(Path folder) throws IOException {
         this.folder = folder;
         try (InputStream in = CommandTable.class.getResourceAsStream(CommandTable.RESOURCE)) {

@@ -63,7 +63,7 @@ final class RecordingProxy implements AutoCloseable {
         return server.getLocalPort();
     }
 
-    /// One conversation for each connection, in the order in which they were opened.
+    /// Returns one conversation for each connection, in the order in which the connections were opened.
     List<Conversation> conversations() {
         return List.copyOf(conversations);
     }
@@ -84,7 +84,7 @@ final class RecordingProxy implements AutoCloseable {
         }
     }
 
-    /// Passes data on in the same pieces in which it arrived, after recording it.
+    /// Records data, and forwards it in the same chunks in which it arrived.
     private static void pass(Socket from, Socket to, Consumer<String> heard) {
         try (from;
                 to) {
@@ -98,7 +98,7 @@ final class RecordingProxy implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            // One side has closed its connection. The other side learns it when its own is closed.
+            // One side has closed its connection. Closing the other connection passes that on.
             return;
         }
     }

@@ -10,32 +10,32 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/// The cluster on which client programs run. While a client runs, the node through which it connected is killed
-/// and started again.
+/// The cluster that the client programs run against. While a client runs, the node that it connected to is killed and
+/// restarted.
 final class Stage {
 
     private static final int STEP_MILLIS = 50;
     private static final int TIMEOUT_MILLIS = 2_000;
     private static final int READY_SECONDS = 60;
-    /// Time limit for all steps before the node is killed, including installation.
+    /// The timeout for all steps before the node is killed, including the client's installation.
     private static final int STEPS_SECONDS = 300;
     private static final int END_SECONDS = 30;
     /// The node through which clients connect, and which is killed.
     private static final int VICTIM = 0;
     private static final int OTHER = 1;
 
-    /// Durations.
+    /// The timing of a run.
     ///
-    /// @param steadyMillis of turns before the node is killed, and after it serves again
+    /// @param steadyMillis how long the client loops before the node is killed, and after the node serves again
     /// @param deadMillis how long the node stays down
-    /// @param gapMax seconds that a client may take between two turns
+    /// @param gapMax the longest allowed time between two iterations of the client's loop, in seconds
     record Pace(long steadyMillis, long deadMillis, double gapMax) {}
 
     private final Fleet fleet;
     private final Pace pace;
     private final Path folder;
 
-    /// @param folder for the standard error of clients
+    /// @param folder the directory for the clients' standard error
     Stage(Fleet fleet, Pace pace, Path folder) {
         this.fleet = fleet;
         this.pace = pace;
@@ -94,7 +94,7 @@ final class Stage {
         }
     }
 
-    /// Empty if the node does not answer.
+    /// Sends a command to a node and returns the reply, or an empty string if there is none.
     String ask(int node, String... words) {
         try (RespClient client = new RespClient(fleet.address(node), TIMEOUT_MILLIS)) {
             return String.valueOf(client.call(words));

@@ -1,6 +1,6 @@
 package io.murmur.load.codec;
 
-/// The server closed a connection or broke its protocol, so the results of the round are useless.
+/// Thrown when the server closes a connection or violates its protocol. The results of the round are then invalid.
 public final class BrokenDialogueException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

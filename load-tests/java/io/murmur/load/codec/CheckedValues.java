@@ -5,10 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 import java.util.function.LongUnaryOperator;
 
-/// SET and GET of the Redis protocol with values that can be verified and never repeat, so they do not compress.
+/// A codec for the Redis commands SET and GET whose values can be verified. The values never repeat, so they do not
+/// compress.
 ///
-/// A value starts with a random seed. Its other bytes follow from the seed and the key. A GET that returns
-/// a damaged value, or that of another key, counts as refused. An outdated value is not detected.
+/// A value starts with a random seed. Its other bytes are derived from the seed and the key. A GET that returns a
+/// damaged value, or the value of another key, counts as rejected. An outdated value is not detected.
 public final class CheckedValues implements Codec {
 
     public static final int VALUE_BYTES = 100;
@@ -23,14 +24,14 @@ public final class CheckedValues implements Codec {
     private long key;
     private String refusal = "";
 
-    /// @param space with values of [#VALUE_BYTES]
+    /// @param space a key space whose values have [#VALUE_BYTES] bytes
     /// @param choice maps the generator's key to the key that is sent
     public CheckedValues(KeySpace space, LongUnaryOperator choice) {
         this.codec = new RespCodec(space, 0, 0);
         this.choice = choice;
     }
 
-    /// An MSET of the keys from `from` to before `until`.
+    /// Returns an MSET command for the keys from `from` (inclusive) to `until` (exclusive).
     public static byte[] mset(KeySpace space, long from, long until) {
         int count = Math.toIntExact(until - from);
         byte[] head = ascii("*" + (1 + 2 * count) + "\r\n$4\r\nMSET");
@@ -88,7 +89,7 @@ public final class CheckedValues implements Codec {
         return found.equals(ByteBuffer.wrap(value(key, found.getLong(0))));
     }
 
-    /// Where the value begins that was last written to or read from a buffer.
+    /// Returns the position of the value that was last written to or read from the buffer.
     private static int valueStart(ByteBuffer buffer) {
         return buffer.position() - LINE_END_BYTES - VALUE_BYTES;
     }

@@ -5,11 +5,13 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 import java.nio.channels.SocketChannel;
 
-/// Encodes requests and decodes answers of one store's protocol, one request at a time. Not thread-safe. Each
-/// connection has its own. If the store answers in the order of the requests, each request under way has one.
+/// Encodes requests and decodes replies in one store's protocol, one request at a time. Not thread-safe.
+///
+/// Each connection has its own codec. If the store replies in request order, a connection can pipeline requests, and
+/// then has one codec for each request in flight.
 public interface Codec {
 
-    /// The way that requests and answers take over a connection just made: as they are, or encrypted.
+    /// Returns the channel for requests and replies on a new connection: either the socket itself or a TLS wrapper.
     default ByteChannel over(SocketChannel connection) throws IOException {
         return connection;
     }
@@ -20,14 +22,14 @@ public interface Codec {
     /// Writes one request.
     void encode(Operation operation, long key, ByteBuffer out);
 
-    /// Consumes complete parts of the answer from `in`. It may write replies that the protocol requires to
-    /// `out`.
+    /// Consumes the complete parts of the reply from `in`. Writes any acknowledgements that the protocol requires
+    /// to `out`.
     ///
-    /// @throws BrokenDialogueException if the server broke the protocol or closed the connection
+    /// @throws BrokenDialogueException if the server violated the protocol or closed the connection
     Reply decode(ByteBuffer in, ByteBuffer out);
 
-    /// The message of the last error that the server returned; empty if there was none, or the protocol has no
-    /// messages.
+    /// Returns the message of the server's last error. It is empty if there was no error, or if the protocol has no
+    /// error messages.
     default String refusal() {
         return "";
     }

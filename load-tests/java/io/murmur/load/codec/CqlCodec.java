@@ -5,14 +5,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The protocol of Cassandra: a prepared INSERT and a prepared SELECT of one row on each connection, one
+/// A codec for Cassandra's protocol. Each connection uses a prepared INSERT and a prepared SELECT of one row, one
 /// request at a time.
 ///
-/// A server drops requests that arrive before it has answered the first message. So the first request waits
-/// here until both statements are prepared. Source: CQL binary protocol v4, sections 2, 4 and 9.
+/// The server drops requests that arrive before it has replied to the first message. This codec therefore delays the
+/// first request until both statements are prepared. Source: CQL binary protocol v4, sections 2, 4 and 9.
 public final class CqlCodec implements Codec {
 
-    /// The table that the statements use, with the blobs `k`, its primary key, and `v`.
+    /// The table that the statements use. It has two blob columns: the primary key `k`, and `v`.
     public static final String TABLE = "load.pairs";
 
     private static final List<String> STATEMENTS =
@@ -34,7 +34,7 @@ public final class CqlCodec implements Codec {
     private static final short ONE = 1;
     private static final short QUORUM = 4;
 
-    /// Flags: the request contains values, and the answer need not describe its columns.
+    /// Flags that say that the request contains values, and that the reply need not describe its columns.
     private static final byte VALUES_ONLY = 1 | 2;
 
     private final KeySpace space;
@@ -132,7 +132,7 @@ public final class CqlCodec implements Codec {
         end(start, out);
     }
 
-    /// The id follows the kind of the result.
+    /// Stores the id of a prepared statement. In the reply, the id follows the kind of the result.
     private void learnName(ByteBuffer body, ByteBuffer out) {
         byte[] name = new byte[body.getShort(4)];
         body.get(6, name);
@@ -144,7 +144,7 @@ public final class CqlCodec implements Codec {
         }
     }
 
-    /// A result with rows begins with kind, flags and number of columns. The number of rows follows.
+    /// Decodes a result. A result with rows begins with its kind, flags, number of columns and number of rows.
     private static Reply outcome(ByteBuffer body) {
         return body.getInt(0) == ROWS && body.getInt(12) == 0 ? Reply.MISSING : Reply.DONE;
     }

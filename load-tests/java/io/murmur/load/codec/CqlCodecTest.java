@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/// Frames in hexadecimal: version, flags, stream (2 bytes), kind, length (4 bytes), body. The answers were
-/// recorded from Cassandra.
+/// Tests [CqlCodec] with replies that were recorded from Cassandra. Frames are in hexadecimal: version, flags, stream
+/// (2 bytes), kind, length (4 bytes), body.
 final class CqlCodecTest {
 
     private static final String READY = "84 00 0000 02 00000000";

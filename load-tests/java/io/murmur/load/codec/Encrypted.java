@@ -6,9 +6,9 @@ import java.nio.channels.ByteChannel;
 import java.nio.channels.SocketChannel;
 import javax.net.ssl.SSLContext;
 
-/// Speaks a protocol over TLS.
+/// A codec that sends the requests of another codec over TLS.
 ///
-/// @param context that trusts the servers
+/// @param context a context that trusts the servers' certificates
 public record Encrypted(Codec codec, SSLContext context) implements Codec {
 
     @Override

@@ -2,14 +2,14 @@ package io.murmur.load.codec;
 
 import java.nio.ByteBuffer;
 
-/// The protocol of etcd, gRPC on HTTP/2: `KV.Put` and `KV.Range`, linearizable or serializable, one stream at a
-/// time.
+/// A codec for etcd's protocol, gRPC over HTTP/2. It supports `KV.Put` and linearizable or serializable `KV.Range`,
+/// one stream at a time.
 ///
-/// It is hand-written to take as little CPU time as the Redis codec. The servers share the cores with the
-/// generator, so a slower client library would reduce the results of etcd. Source: etcd 3.4 `rpc.proto`.
+/// It is hand-written so that it takes as little CPU time as the Redis codec. The servers share the cores with the
+/// generator, so a slower client library would lower etcd's results. Source: etcd 3.4 `rpc.proto`.
 public final class EtcdCodec implements Codec {
 
-    /// The largest value: a request must fit one frame.
+    /// The maximum size of a value. A request must fit into one frame.
     public static final int VALUE_BYTES_MAX = 8 * 1024;
 
     /// `RangeResponse.kvs`, field 2, a message.
@@ -79,8 +79,8 @@ public final class EtcdCodec implements Codec {
         return operation == Operation.SET || holdsField(answer, FOUND_TAG) ? Reply.DONE : Reply.MISSING;
     }
 
-    /// Whether the top level of a protobuf message has a field. Answers of etcd contain only varints and
-    /// messages.
+    /// Returns whether a protobuf message has a top-level field with this tag. etcd's replies contain only varints
+    /// and messages.
     private static boolean holdsField(ByteBuffer in, int tag) {
         int index = 0;
         while (index < in.limit()) {

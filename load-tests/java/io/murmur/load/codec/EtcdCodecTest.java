@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/// Frames in hexadecimal: length (3 bytes), type, flags, stream (4 bytes), payload.
+/// Tests [EtcdCodec]. Frames are in hexadecimal: length (3 bytes), type, flags, stream (4 bytes), payload.
 final class EtcdCodecTest {
 
     private static final String HEADERS_OF_ANSWER = "000001 01 04 00000001 88";

@@ -4,10 +4,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/// Unary gRPC calls on one HTTP/2 connection, one stream at a time. Not thread-safe.
+/// Makes unary gRPC calls on one HTTP/2 connection, one stream at a time. Not thread-safe.
 ///
-/// Repeated headers take one byte each from HPACK's dynamic table, as with real clients. A gRPC server answers a
-/// unary call with a message only if it succeeded, so header blocks are not decoded. Sources: RFC 9113 4.1, 6;
+/// As with real clients, a repeated header takes one byte, which refers to HPACK's dynamic table. A gRPC server sends
+/// a reply message only if the call succeeded, so this class does not decode header blocks. Sources: RFC 9113 4.1, 6;
 /// RFC 7541 6; gRPC over HTTP2.
 public final class GrpcCalls {
 
@@ -63,8 +63,8 @@ public final class GrpcCalls {
         out.put((byte) 0).putInt(messageBytes);
     }
 
-    /// HPACK: `:method POST` and `:scheme http` are in the static table. The three headers that never change
-    /// enter the dynamic table with the first request. The last one entered has index 62.
+    /// Writes the headers in HPACK. `:method POST` and `:scheme http` are in the static table. The first request
+    /// adds the three constant headers to the dynamic table, where the last of them gets index 62.
     private void putHeaders(String path, ByteBuffer out) {
         int start = out.position();
         frame(out, 0, HEADERS, END_HEADERS, stream);
@@ -107,7 +107,8 @@ public final class GrpcCalls {
         return ended;
     }
 
-    /// The answer to the call that has ended, valid until the next one begins; null if the call failed.
+    /// Returns the reply to the finished call, or null if the call failed. The buffer is valid until the next call
+    /// begins.
     public @Nullable ByteBuffer answer() {
         int bytes = message.position() - MESSAGE_HEAD_BYTES;
         return bytes > 0 && message.getInt(1) == bytes ? message.slice(MESSAGE_HEAD_BYTES, bytes) : null;
@@ -137,7 +138,7 @@ public final class GrpcCalls {
         }
     }
 
-    /// The prefix and the body of a message may arrive in separate frames.
+    /// Collects a part of a message, because its prefix and its body may arrive in separate frames.
     private void gather(ByteBuffer in, int payload, int bytes, int flags) {
         if ((flags & PADDED) != 0 || bytes > message.remaining()) {
             throw new BrokenDialogueException(
@@ -146,8 +147,8 @@ public final class GrpcCalls {
         message.put(in.slice(payload, bytes));
     }
 
-    /// The flow-control window of the connection is enlarged in large steps, that of a stream never, since each
-    /// stream carries one message.
+    /// Enlarges the flow-control window of the connection, in large steps. The window of a stream is never
+    /// enlarged, because each stream carries only one message.
     private void grantWindow(int bytes, ByteBuffer out) {
         consumedBytes += bytes;
         if (consumedBytes > WINDOW_BYTES / 2) {

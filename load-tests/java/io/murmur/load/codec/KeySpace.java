@@ -4,15 +4,15 @@ import io.murmur.bytes.SlotHash;
 import java.nio.ByteBuffer;
 import java.util.Random;
 
-/// The keys and values of a run: keys of [#KEY_BYTES] bytes, values that do not compress.
+/// Generates the keys and values of a run. Keys have [#KEY_BYTES] bytes, and values do not compress.
 ///
-/// Immutable after construction, shared by all connections.
+/// An instance is immutable, and all connections share it.
 public final class KeySpace {
 
-    /// `key:` and twelve digits.
+    /// The size of a key, which consists of `key:` and twelve digits.
     public static final int KEY_BYTES = 16;
 
-    /// The largest value.
+    /// The maximum size of a value.
     public static final int VALUE_BYTES_MAX = 64 * 1024;
 
     private static final int DIGITS = 12;
@@ -41,7 +41,7 @@ public final class KeySpace {
         return valueBytes;
     }
 
-    /// The slot of key number `key` in a Redis Cluster.
+    /// Returns the Redis Cluster slot of key number `key`.
     public int slotOf(long key) {
         ByteBuffer bytes = ByteBuffer.allocate(KEY_BYTES);
         putKey(key, bytes);
@@ -60,7 +60,7 @@ public final class KeySpace {
         out.position(start + DIGITS);
     }
 
-    /// Writes one value, a part of the random bytes that `salt` selects.
+    /// Writes one value. It is a slice of the pregenerated random bytes, at a position that depends on `salt`.
     void putValue(long salt, ByteBuffer out) {
         out.put(noise, (int) Math.floorMod(salt * 31, (long) NOISE_BYTES), valueBytes);
     }

@@ -5,9 +5,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 import java.nio.channels.SocketChannel;
 
-/// Turns each GET into a read that one server may answer alone.
+/// A codec that turns each GET into a read that a single server may serve without asking the others.
 ///
-/// @param codec of the same connection; supports [Operation#GET_FROM_ONE]
+/// @param codec the connection's codec, which must support [Operation#GET_FROM_ONE]
 public record LooseReads(Codec codec) implements Codec {
 
     @Override

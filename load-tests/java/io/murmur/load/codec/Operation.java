@@ -5,6 +5,6 @@ public enum Operation {
     SET,
     /// Reads with the default consistency of the store.
     GET,
-    /// Lets one server answer alone, which may return an old value.
+    /// Reads from a single server, which may return an old value.
     GET_FROM_ONE
 }

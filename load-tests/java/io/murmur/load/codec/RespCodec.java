@@ -3,8 +3,8 @@ package io.murmur.load.codec;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/// The Redis protocol: SET and GET, and optionally WAIT for replicas after each SET. A read that one server may
-/// answer alone uses Murmur's KV.GET.
+/// A codec for the Redis protocol. It sends SET and GET, and optionally a WAIT for replicas after each SET. A read
+/// from a single server uses Murmur's KV.GET.
 ///
 /// Source: Redis serialization protocol specification, RESP2 and RESP3.
 public final class RespCodec implements Codec {
@@ -29,8 +29,8 @@ public final class RespCodec implements Codec {
     private Reply worst = Reply.DONE;
     private String refusal = "";
 
-    /// @param waitForReplicas replicas that a WAIT after each SET asks for, 0 for none
-    /// @param waitMillis time limit of the WAIT
+    /// @param waitForReplicas the number of replicas for a WAIT after each SET, or 0 to send no WAIT
+    /// @param waitMillis the timeout of the WAIT
     public RespCodec(KeySpace space, int waitForReplicas, int waitMillis) {
         this.space = space;
         setHead = ascii("*3\r\n$3\r\nSET\r\n$" + KeySpace.KEY_BYTES + "\r\n");
@@ -47,7 +47,7 @@ public final class RespCodec implements Codec {
         repliesToSet = waitForReplicas == 0 ? 1 : 2;
     }
 
-    /// From now on a write is an MSET of its key and the next one, which is in another slot.
+    /// Makes each later write an MSET of its key and the next key, which is in another slot.
     public RespCodec inPairs() {
         writesPairs = true;
         return this;
@@ -135,7 +135,7 @@ public final class RespCodec implements Codec {
         return refusal;
     }
 
-    /// Expects the parts of an array like replies. For a missing key, KV.GET returns no values.
+    /// Treats the elements of an array as further expected replies. For a missing key, KV.GET returns no values.
     private Reply several(int parts) {
         repliesDue += parts;
         return parts == 0 ? Reply.MISSING : Reply.DONE;

@@ -2,13 +2,13 @@ package io.murmur.load.codec;
 
 import java.nio.ByteBuffer;
 
-/// Makes a connection use only some of the keys, each about as often.
+/// A codec that restricts a connection to a subset of the keys, and uses each of them about equally often.
 public final class SomeKeys implements Codec {
 
     private final Codec codec;
     private final long[] keys;
 
-    /// @param keys their numbers; not copied
+    /// @param keys the key numbers to use. The array is not copied
     public SomeKeys(Codec codec, long[] keys) {
         this.codec = codec;
         this.keys = keys;

@@ -16,14 +16,14 @@ final class TlsChannel implements ByteChannel {
 
     private final SocketChannel channel;
     private final SSLEngine engine;
-    /// What arrived and is not decrypted yet.
+    /// The received bytes that are not decrypted yet.
     private final ByteBuffer arrived;
-    /// What is encrypted and not sent yet.
+    /// The encrypted bytes that are not sent yet.
     private final ByteBuffer leaving;
 
-    /// Waits until both ends agree on keys.
+    /// Performs the TLS handshake.
     ///
-    /// @param channel is connected and blocking
+    /// @param channel a connected channel in blocking mode
     TlsChannel(SocketChannel channel, SSLContext context) throws IOException {
         this.channel = channel;
         engine = context.createSSLEngine();
@@ -55,7 +55,8 @@ final class TlsChannel implements ByteChannel {
         }
     }
 
-    /// Reads all that has arrived. `target` must have space for it, since nothing would announce the rest.
+    /// Reads all data that has arrived. `target` must have space for all of it, because the selector would not
+    /// report data that is left in this channel's buffer.
     @Override
     public int read(ByteBuffer target) throws IOException {
         int start = target.position();
@@ -70,7 +71,7 @@ final class TlsChannel implements ByteChannel {
         return ended || engine.isInboundDone() ? -1 : target.position() - start;
     }
 
-    /// Decrypts one record, if it is there as a whole.
+    /// Decrypts one record, if it has arrived completely.
     private SSLEngineResult decrypt(ByteBuffer target) throws SSLException {
         arrived.flip();
         SSLEngineResult result = engine.unwrap(arrived, target);
@@ -87,7 +88,8 @@ final class TlsChannel implements ByteChannel {
         return bytes;
     }
 
-    /// Sends one record. It waits for a full socket, whose buffer is much larger than all requests under way.
+    /// Sends one record, and waits if the socket is full. The socket's buffer is much larger than all requests in
+    /// flight.
     private void send(ByteBuffer source) throws IOException {
         engine.wrap(source, leaving);
         leaving.flip();

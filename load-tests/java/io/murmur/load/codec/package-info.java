@@ -1,8 +1,9 @@
-/// The protocols of the stores, encoded with as little CPU time as possible. A codec handles one request at a
-/// time and creates no objects for it. A connection with several requests under way has a codec for each.
+/// Implements the client side of each store's protocol, with as little CPU time as possible. A codec handles one
+/// request at a time and allocates no objects for it. A connection with several requests in flight has a codec for
+/// each.
 ///
-/// Sources: the Redis serialization protocol; RFC 9113, RFC 7541 and gRPC over HTTP2 for etcd; the CQL
-/// binary protocol for Cassandra. Entry: [Codec].
+/// Start reading at [Codec]. Sources: the Redis serialization protocol; RFC 9113, RFC 7541 and gRPC over HTTP2 for
+/// etcd; the CQL binary protocol for Cassandra.
 @NullMarked
 package io.murmur.load.codec;
 

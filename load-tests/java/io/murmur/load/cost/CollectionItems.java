@@ -36,7 +36,7 @@ final class CollectionItems {
         trial.client().expect(trial.size(), count, KEY);
     }
 
-    /// Some members stay, so that the command cannot simply drop the key.
+    /// Measures the removal of a range. Some members stay, so that the command cannot simply drop the key.
     static void range(Trial trial) throws IOException, InterruptedException {
         RespClient client = trial.client();
         int size = trial.size();
@@ -56,7 +56,7 @@ final class CollectionItems {
         trial.client().expect(members, "SCARD", KEY);
     }
 
-    /// Twelve bytes that differ for each number. Successive numbers are not neighbours in sort order.
+    /// Returns twelve bytes that differ for each number. Successive numbers are not neighbours in sort order.
     static String element(int number) {
         return "e" + (ELEVEN_DIGITS + number * PRIME % (9 * ELEVEN_DIGITS));
     }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The command line and the course of the cost test.
+/// The command `load-tests/run large-commands`, which measures each [Item] at two sizes.
 @Command(
         name = "load-tests/run large-commands",
         mixinStandardHelpOptions = true,
@@ -74,7 +74,7 @@ public final class Cost implements Callable<Integer> {
         return Item.named(names);
     }
 
-    /// If the cluster becomes unusable, the results so far are still reported.
+    /// Runs the items. If the cluster becomes unusable, the results so far are still reported.
     private void run(Target target, List<Item> items) throws InterruptedException {
         try {
             Trial.warmUpSecondClient(target);

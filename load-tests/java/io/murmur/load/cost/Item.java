@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/// Something whose cost is measured at two sizes. Each run starts without keys.
+/// A workload whose cost is measured at two sizes. Each run starts with an empty store.
 enum Item {
     HASH(1_000_000),
     SET(1_000_000),
@@ -22,12 +22,12 @@ enum Item {
 
     private final int size;
 
-    /// @param size the larger size: bytes of a string or bitmap, else elements, keys or arguments
+    /// @param size the larger size: the bytes of a string or bitmap, or the number of elements, keys or arguments
     Item(int size) {
         this.size = size;
     }
 
-    /// The items with these names, or all items if there is no name.
+    /// Returns the items with these names, or all items if the list is empty.
     ///
     /// @throws IllegalArgumentException if a name is unknown
     static List<Item> named(List<String> names) {
@@ -46,7 +46,7 @@ enum Item {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /// The smaller size. The larger one is ten times this.
+    /// Returns the smaller size, which is a tenth of the larger one.
     int smallSize(double scale) {
         return (int) (size * scale / 10);
     }

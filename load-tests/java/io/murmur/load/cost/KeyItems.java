@@ -58,8 +58,8 @@ final class KeyItems {
         trial.awaitIdle();
     }
 
-    /// All keys expire at the same time. They are written twice: the first pass shows how far away that time must be
-    /// for the second pass to end before it.
+    /// Measures many keys that expire at the same time. The keys are written twice. The first pass shows how late
+    /// the expiry time must be for the second pass to finish before it.
     static void expiry(Trial trial) throws IOException, InterruptedException {
         RespClient client = trial.client();
         client.expect("OK", "CONFIG", "SET", "notify-keyspace-events", "Ex");
@@ -81,7 +81,7 @@ final class KeyItems {
         }
     }
 
-    /// Uses a new connection, because a failed pipeline leaves unread replies behind.
+    /// Disables keyspace events. Uses a new connection, because a failed pipeline leaves unread replies behind.
     private static void disableEvents(Trial trial) throws IOException {
         try (RespClient client = trial.connect()) {
             client.expect("OK", "CONFIG", "SET", "notify-keyspace-events", "");

@@ -21,7 +21,7 @@ final class SecondClient {
 
     private static final String KEY = "second-client";
 
-    /// What the client saw.
+    /// The latencies and the error that the client observed.
     ///
     /// @param error the first error or wrong reply; empty if there was none
     record Seen(long requests, double p99Millis, double maxMillis, String error) {}
@@ -72,7 +72,7 @@ final class SecondClient {
                 error);
     }
 
-    /// Returns what was wrong with the reply, or an empty string.
+    /// Sends one request, and returns a description of a wrong reply, or an empty string if the reply is correct.
     private String request(long number) throws IOException {
         String value = Long.toString(number / 2);
         try {

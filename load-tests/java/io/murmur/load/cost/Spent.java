@@ -9,7 +9,7 @@ import java.util.Map;
 /// Elapsed time, and the CPU time and disk writes of all nodes.
 record Spent(double seconds, double cpuSeconds, double diskBytes) {
 
-    /// The totals so far. They leave out the JIT compiler, whose work would inflate the step that runs first.
+    /// Reads the totals so far. They exclude the JIT compiler, whose work would inflate the step that runs first.
     static Spent read(List<Long> pids) throws IOException {
         long micros = ProcessCpu.ofProcesses(pids);
         for (long pid : pids) {

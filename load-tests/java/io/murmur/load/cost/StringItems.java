@@ -31,7 +31,8 @@ final class StringItems {
         trial.repeat("STRLEN", TIMES, _ -> client.expect(size + TIMES, "STRLEN", KEY));
     }
 
-    /// The bitmap is dense, like a Bloom filter in use. It is too large for one argument.
+    /// Measures SETBIT on a dense bitmap, such as a Bloom filter. The bitmap is written in chunks, because it is
+    /// too large for one argument.
     static void bitmap(Trial trial) throws IOException, InterruptedException {
         for (int from = 0; from < trial.size(); from += CHUNK_BYTES) {
             int bytes = Math.min(CHUNK_BYTES, trial.size() - from);
@@ -40,7 +41,7 @@ final class StringItems {
         setBits(trial, "SETBIT in a bitmap");
     }
 
-    /// Sets the first bit of bytes all over the string. That bit is clear in every letter.
+    /// Sets the first bit of bytes throughout the string. That bit is 0 in every letter.
     private static void setBits(Trial trial, String name) throws IOException, InterruptedException {
         RespClient client = trial.client();
         IntFunction<String> offset = i -> Long.toString(8L * i * (trial.size() / TIMES));

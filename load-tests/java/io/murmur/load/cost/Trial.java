@@ -48,8 +48,8 @@ final class Trial implements AutoCloseable {
         client = connect();
     }
 
-    /// Sends the commands of the second client until the nodes have compiled them. Their cost would otherwise fall
-    /// during the run.
+    /// Sends the commands of the [SecondClient] until the nodes have JIT-compiled their code. Otherwise the cost of
+    /// these commands would decrease during the run.
     static void warmUpSecondClient(Target target) throws IOException {
         try (RespClient client = new RespClient(target.primary(), TIMEOUT_MILLIS)) {
             for (int number = 0; number < WARM_UP_PAIRS; number++) {
@@ -59,7 +59,8 @@ final class Trial implements AutoCloseable {
         }
     }
 
-    /// Measures what the nodes spend while only the second client runs. The median hides a garbage collection.
+    /// Measures the nodes' resource use while only the second client runs. Takes the median, to exclude a garbage
+    /// collection.
     static Spent idle(Target target) throws IOException, InterruptedException {
         Quiet.await(target.pids(), QUIET_SECONDS_MAX);
         SecondClient second = new SecondClient(target.primary(), TIMEOUT_MILLIS, false);

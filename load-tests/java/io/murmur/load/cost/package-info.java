@@ -1,7 +1,8 @@
-/// Checks that the cost of a command follows its work, and shows what it does to the latency of another client.
+/// Checks that the cost of a command is proportional to its work, and shows how the command affects the latency of
+/// another client (`load-tests/run large-commands`).
 ///
-/// Each [Item] runs at two sizes on one `raft` cluster. [Trial] measures its steps, and [CostTable] judges them.
-/// Entry: [Cost].
+/// Each [Item] runs at two sizes on one `raft` cluster. [Trial] measures its steps, and [CostTable] compares them.
+/// Start reading at [Cost].
 @NullMarked
 package io.murmur.load.cost;
 

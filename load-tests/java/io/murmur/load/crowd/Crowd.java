@@ -12,8 +12,8 @@ import java.util.concurrent.locks.LockSupport;
 
 /// Many clients of one server that all behave in the same [Manner].
 ///
-/// One thread connects them and sends their data as fast as the server accepts it. It replaces each client that
-/// is gone, until the crowd is closed. Counts may be read from any thread.
+/// One thread connects the clients and sends their data as fast as the server accepts it. Until the crowd is closed,
+/// the thread replaces each client that was disconnected. The counters may be read from any thread.
 final class Crowd implements AutoCloseable {
 
     private static final int TOGETHER = 100;
@@ -47,17 +47,17 @@ final class Crowd implements AutoCloseable {
         this.thread = Thread.ofPlatform().name("crowd").start(this::run);
     }
 
-    /// Number of connections made so far.
+    /// Returns the number of connections made so far.
     long connected() {
         return connected.get();
     }
 
-    /// Number of connections that failed.
+    /// Returns the number of connections that failed.
     long refused() {
         return refused.get();
     }
 
-    /// Bytes that the clients have read.
+    /// Returns the number of bytes that the clients have read.
     long received() {
         return received.get();
     }
@@ -79,7 +79,8 @@ final class Crowd implements AutoCloseable {
         members.forEach(member -> disconnect(member.channel()));
     }
 
-    /// A client that reads must not be disconnected, so that counts as a failed connection.
+    /// Lets the next client read. The server must not disconnect a client that reads, so a disconnect counts as a
+    /// failed connection.
     private void readNext() {
         reader = (reader + 1) % members.size();
         int count;
@@ -99,7 +100,7 @@ final class Crowd implements AutoCloseable {
     private void connect() {
         try {
             SocketChannel channel = SocketChannel.open(server);
-            // The connection is reset when closed. Otherwise a storm would keep its ports in use for a minute.
+            // Reset the connection on close. Otherwise a connection storm would keep its ports in use for a minute.
             channel.setOption(StandardSocketOptions.SO_LINGER, 0);
             channel.configureBlocking(false);
             members.add(new Member(channel, words.duplicate()));

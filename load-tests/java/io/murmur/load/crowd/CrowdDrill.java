@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/// One crowd after the other connects to the first of three nodes, while regular clients read and write at all
-/// three. Before and after the crowds the regular clients are measured alone.
+/// Connects one [Crowd] after another to the first of three nodes, while regular clients read and write on all three.
+/// The regular clients are also measured alone, before and after the crowds.
 final class CrowdDrill {
 
     private static final int TIMEOUT_MILLIS = 5_000;
@@ -51,7 +51,7 @@ final class CrowdDrill {
         }
         prepare();
         load(0, FILL_MILLIS_MAX, Round.Aim.FILL);
-        // At full speed, or the compilers of the JVMs would take one of two cores for minutes.
+        // Warm up at full speed. Otherwise the JIT compilers would keep one of two cores busy for minutes.
         load(0, plan.warmUpMillis(), Round.Aim.MEASURE);
         measureAlone("alone");
         for (Manner manner : manners) {
@@ -101,7 +101,7 @@ final class CrowdDrill {
         }
     }
 
-    /// The messages come through another node.
+    /// Measures with a crowd of subscribers. Their messages are published on another node.
     private void measureWithSubscribers() throws IOException, InterruptedException {
         long cut = metric("murmur_redis_connections_cut_total");
         int few = Manner.SLOW.sizeOf(plan.crowd());
@@ -119,7 +119,7 @@ final class CrowdDrill {
                         cut);
             }
             progress.accept("The subscribers have read " + quick.received() + " bytes.");
-            // They leave while the others are being measured.
+            // The subscribers disconnect while the regular clients are being measured.
             var later = CompletableFuture.delayedExecutor(LEAD_MILLIS * 3 / 2, TimeUnit.MILLISECONDS);
             var left = CompletableFuture.runAsync(quick::close, later);
             Tally others = load(plan.perSecond(), briefMillis, Round.Aim.MEASURE);

@@ -5,14 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// The effect of a crowd on regular clients and on the node.
+/// The effect of a crowd on the regular clients and on the node.
 ///
-/// @param what how the crowd behaved
-/// @param come connections that the crowd made
-/// @param refused connections of the crowd that failed
-/// @param open connections of the node at the end, including those of regular clients
-/// @param cut connections that the node closed meanwhile
-/// @param rssMib memory of the node at the end
+/// @param what a description of the crowd's behaviour
+/// @param come the number of connections that the crowd made
+/// @param refused the number of the crowd's connections that failed
+/// @param open the node's open connections at the end, including those of regular clients
+/// @param cut the number of connections that the node closed during the phase
+/// @param rssMib the node's resident memory at the end
 record CrowdImpact(String what, Tally others, long come, long refused, long open, long cut, long rssMib) {
 
     String line() {
@@ -35,7 +35,7 @@ record CrowdImpact(String what, Tally others, long come, long refused, long open
         return others.refused() + others.missing() + others.unanswered();
     }
 
-    /// The wrong results, a sentence each.
+    /// Returns one message for each result that is outside the limits of `plan`.
     List<String> faults(CrowdPlan plan) {
         List<String> faults = new ArrayList<>();
         if (failed() > 0) {

@@ -2,15 +2,15 @@ package io.murmur.load.crowd;
 
 import io.murmur.load.codec.KeySpace;
 
-/// The parameters of the test.
+/// The parameters of the benchmark with many clients.
 ///
-/// @param space keys of the regular clients
-/// @param connections of the regular clients
-/// @param perSecond reads and writes of the regular clients, half of each
-/// @param crowd number of idle clients; the other crowds are smaller ([Manner#sizeOf])
-/// @param phaseMillis how long each crowd stays
-/// @param rssMibMax the most memory that the node may ever use
-/// @param waitMillisMax the longest time that a regular client may wait for an answer
+/// @param space the keys of the regular clients
+/// @param connections the number of connections of the regular clients
+/// @param perSecond the request rate of the regular clients, half reads and half writes
+/// @param crowd the number of idle clients. Some other crowds are smaller ([Manner#sizeOf])
+/// @param phaseMillis how long each crowd stays connected
+/// @param rssMibMax the limit for the node's peak resident memory
+/// @param waitMillisMax the longest time that a regular client may wait for a reply
 record CrowdPlan(
         KeySpace space,
         int connections,

@@ -16,8 +16,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The command line of the crowd test. Exit code 0: regular clients were served as promised; 1: they were not;
-/// 2: wrong options.
+/// The command `load-tests/run many-clients`. It exits with 0 if the regular clients were served within the limits,
+/// with 1 if they were not, and with 2 if the options are invalid.
 @Command(
         name = "load-tests/run many-clients",
         mixinStandardHelpOptions = true,
@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
                 + " of a command, read nothing, get messages, or wait for a list.")
 public final class CrowdTest implements Callable<Integer> {
 
-    /// The protocol of the default namespace, which decides the crowds.
+    /// The protocol of the default namespace, which determines the crowds that are used.
     private enum Protocol {
         ACTIVE,
         RAFT;
@@ -85,7 +85,7 @@ public final class CrowdTest implements Callable<Integer> {
         Path data = options.newFolder();
         List<String> lines = new ArrayList<>();
         lines.add(Machine.description() + "; " + Machine.disk(data));
-        // Allows connections for the regular clients, which must not be refused.
+        // Leave enough connections for the regular clients, which must not be rejected.
         String room = "murmur.redis.connections-max = " + (crowd + 1_000) + "\n";
         List<String> faults = new ArrayList<>();
         for (Protocol protocol : protocols) {

@@ -2,23 +2,23 @@ package io.murmur.load.crowd;
 
 import java.nio.charset.StandardCharsets;
 
-/// The behaviour of the clients in a crowd. Only those that wait for something read answers.
+/// The behaviour of the clients in a crowd. Only clients that wait for something read replies.
 enum Manner {
-    /// They send HELLO and stay connected.
+    /// The clients send HELLO and stay connected.
     IDLE("idle", 1, true),
-    /// They connect, send HELLO, and disconnect at once, as often as possible.
+    /// The clients connect, send HELLO and disconnect immediately, as often as possible.
     STORM("storm", 1, false),
-    /// They stop in the middle of a value.
+    /// The clients stop sending in the middle of a value.
     HALF("half a command", 1, true),
-    /// They announce the greatest allowed number of arguments, and send all but the last.
+    /// The clients announce the maximum number of arguments, and send all but the last.
     LONG("endless command", 20, true),
-    /// They request large values again and again.
+    /// The clients request a large value repeatedly, and do not read the replies.
     DEAF("reading nothing", 100, true),
-    /// They subscribe to one channel, and read its messages.
+    /// The clients subscribe to one channel and read its messages.
     SUBSCRIBED("subscribed", 1, true),
-    /// They subscribe to that channel and to a busy one, and read nothing.
+    /// The clients subscribe to the same channel and also to a busy one, and read nothing.
     SLOW("slow subscribers", 100, true),
-    /// They wait for an element of a list that stays empty.
+    /// The clients block on a list that stays empty.
     BLOCKED("blocked", 10, true);
 
     /// The key that [#DEAF] clients request.
@@ -44,13 +44,13 @@ enum Manner {
         return label;
     }
 
-    /// The size of a crowd, given the number of idle clients. Clients that cost the server more come in smaller
-    /// numbers.
+    /// Returns the size of this crowd, given the number of idle clients. A crowd is smaller if its clients cost the
+    /// server more.
     int sizeOf(int idle) {
         return Math.max(1, idle / share);
     }
 
-    /// Whether they stay connected; otherwise new clients replace them at once.
+    /// Returns whether the clients stay connected. Otherwise new clients replace them immediately.
     boolean isStaying() {
         return staying;
     }
@@ -59,7 +59,7 @@ enum Manner {
         return this == SUBSCRIBED || this == BLOCKED;
     }
 
-    /// All bytes that each client sends.
+    /// Returns all bytes that each client sends.
     byte[] words() {
         String text = switch (this) {
             case IDLE, STORM -> "*2\r\n$5\r\nHELLO\r\n$1\r\n3\r\n";

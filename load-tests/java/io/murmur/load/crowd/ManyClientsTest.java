@@ -11,8 +11,8 @@ import java.net.InetSocketAddress;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// A server must go on serving regular clients while a crowd is connected, and release the crowd's connections
-/// afterwards. `load-tests/run many-clients` measures the same on real nodes, with thousands of clients.
+/// Checks that a server keeps serving regular clients while a crowd is connected, and releases the crowd's
+/// connections afterwards. `load-tests/run many-clients` measures the same on real nodes, with thousands of clients.
 class ManyClientsTest {
 
     private static final int SIZE = 200;

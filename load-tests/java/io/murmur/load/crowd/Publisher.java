@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/// Publishes for a crowd until it is closed: 100 bytes a second to all subscribers, and 4 MiB a second to the slow
-/// ones.
+/// Publishes messages to a crowd of subscribers until it is closed: 100 bytes a second to all subscribers, and 4 MiB
+/// a second to the slow ones.
 final class Publisher implements AutoCloseable {
 
     static final String NEWS = "crowd:news";

@@ -1,9 +1,8 @@
-/// Tests the effect of crowds of clients on a Redis server and its regular clients: thousands of connections
-/// that are idle, that open and close, that stop in the middle of a command, or that do not read answers.
+/// Measures how a *crowd* of thousands of clients affects a node and its regular clients (`load-tests/run
+/// many-clients`). The clients of a crowd stay idle, connect and disconnect, stop in the middle of a command, or do
+/// not read replies. Subscribers receive messages that are published on another node.
 ///
-/// Subscribers get their messages through another node.
-///
-/// Entry: [CrowdTest] (`load-tests/run many-clients`). [Manner] lists the kinds of crowds.
+/// Start reading at [CrowdTest]. [Manner] lists the kinds of crowds.
 @NullMarked
 package io.murmur.load.crowd;
 

@@ -17,16 +17,18 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/// Adds a delay in one part of three real nodes after the other. It compares the latency breakdown of
-/// `KV.DELAYS` with the part that was delayed, and with the latency that the client measured. Exit code 0:
-/// every breakdown adds up to the client's measurement within 2 %, and shows the delay in the right part.
+/// The command `load-tests/run delay-tracing`. It injects a delay into one stage after another, on three real nodes,
+/// and checks the latency breakdown that `KV.DELAYS` reports.
+///
+/// It exits with 0 if every breakdown shows the delay in the right stage, and its total is within 2% of the latency
+/// that the client measured.
 public final class DelayCheck {
 
     private static final int ROUNDS = 7;
     private static final int DELAY_MILLIS = 300;
     private static final double DIFFERENCE_MAX = 0.02;
-    /// At least this much of a delay must be found in its part. The delay begins before the command arrives, so
-    /// some of it has passed.
+    /// The minimum fraction of a delay that must be reported in its stage. It is below 1 because the delay begins
+    /// before the command arrives.
     private static final double FOUND_MIN = 0.8;
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final int SETTLE_MILLIS = 500;
@@ -36,7 +38,7 @@ public final class DelayCheck {
     private static final List<List<String>> SCRIPTS =
             Collections.nCopies(32, List.of("EVAL", "for i = 1, 2000000 do end", "1", RAFT_KEY));
 
-    /// Runs one command while one part is slow.
+    /// Runs one command while one stage is delayed.
     private interface Slowed {
         ReportedTrace command(RespClient client) throws Exception;
     }
@@ -54,7 +56,7 @@ public final class DelayCheck {
 
     /// Runs all cases.
     ///
-    /// @param arguments a folder for the data, `target/delay-data` by default
+    /// @param arguments the directory for the data, `target/delay-data` by default
     public static void main(String[] arguments) throws Exception {
         Path data = Path.of(arguments.length > 0 ? arguments[0] : "target/delay-data")
                 .toAbsolutePath();
@@ -139,7 +141,7 @@ public final class DelayCheck {
         return others;
     }
 
-    /// The leader syncs the write of another client when a read arrives.
+    /// Traces a read that arrives while the leader syncs another client's write.
     private ReportedTrace behindSyncOf(int leader, RespClient writer, RespClient reader) throws Exception {
         Thread waker = holdSyncs(data.resolve("murmur").resolve(MurmurFleet.name(leader)));
         writer.send("SET", RAFT_KEY, "v");
@@ -178,12 +180,12 @@ public final class DelayCheck {
                 isWell ? "" : "  WRONG");
     }
 
-    /// The time of a part, relative to the latency of the same command or to the delay, whichever is longer.
+    /// Returns the time of a stage, relative to the command's latency or to the delay, whichever is longer.
     private static double shareOf(String part, ReportedTrace told) {
         return (double) told.timeOf(part) / Math.max(told.measured(), TimeUnit.MILLISECONDS.toMicros(DELAY_MILLIS));
     }
 
-    /// Requests to the stopped processes wait in their kernels.
+    /// Traces a command while the other nodes are paused. Requests to them wait in their socket buffers.
     private ReportedTrace withStopped(List<Long> others, RespClient client, String key) throws Exception {
         signal("-STOP", others);
         Thread waker = Thread.ofVirtual().start(() -> {
@@ -195,7 +197,7 @@ public final class DelayCheck {
         return told;
     }
 
-    /// The sync of the command's own batch is slow.
+    /// Traces a command whose own batch has a slow sync.
     private ReportedTrace withSlowSyncs(RespClient client, String key) throws Exception {
         Thread waker = holdSyncs();
         ReportedTrace told = ReportedTrace.of(client, "SET", key, "v");
@@ -203,7 +205,7 @@ public final class DelayCheck {
         return told;
     }
 
-    /// The sync of another client's write is in progress when the command arrives.
+    /// Traces a command that arrives while another client's write is being synced.
     private ReportedTrace behindAnotherBatch(RespClient client) throws Exception {
         Thread waker = holdSyncs();
         try (RespClient second = new RespClient(address(0), TIMEOUT_MILLIS)) {
@@ -225,7 +227,7 @@ public final class DelayCheck {
         return told;
     }
 
-    /// From now on no disk completes a sync until the delay is over.
+    /// Blocks the syncs of all nodes until the delay is over.
     private Thread holdSyncs() throws IOException {
         return holdSyncs(data.resolve("murmur"));
     }

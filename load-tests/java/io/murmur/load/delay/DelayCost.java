@@ -16,15 +16,18 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/// Measures the CPU time that a node spends on the latency breakdown of one operation: a trace of three
-/// requests, of which two answers count, its path and its metrics, with as many clock readings as a write
-/// takes. It uses one thread and warms up the JIT compiler first.
+/// Measures the CPU time that a node spends on the latency breakdown of one operation (`load-tests/run
+/// tracing-cost`).
+///
+/// Each operation records a trace of three requests, of which two replies count. It computes the trace's path,
+/// updates the metrics, and reads the clock as often as a real write does. The benchmark uses one thread, and warms
+/// up the JIT compiler first.
 public final class DelayCost {
 
     private static final int OPERATIONS = 1_000_000;
     private static final int ROUNDS = 9;
-    /// Clock readings of one write: 3 in the server, 3 in the coordinator, and about 3 on each of three
-    /// replicas.
+    /// The number of clock readings for one write: 3 in the server, 3 in the coordinator, and about 3 on each of
+    /// three replicas.
     private static final int CLOCK_READINGS = 15;
 
     private static final NodeId SELF = new NodeId(1);

@@ -7,11 +7,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The latency breakdown that a node reported for one command, and the latency that the client measured. All
-/// times are in microseconds.
+/// The latency breakdown that a node reported for one command, and the latency that the client measured. All times
+/// are in microseconds.
 ///
-/// @param measured by the client, from before it sent the command until it had the answer
-/// @param words the breakdown as a flat list: names and numbers in their order
+/// @param measured the time from before the client sent the command until it had the reply
+/// @param words the breakdown as a flat list of names and numbers
 record ReportedTrace(long measured, List<String> words) {
 
     private static final double NANOS_PER_MICRO = 1e3;
@@ -21,12 +21,12 @@ record ReportedTrace(long measured, List<String> words) {
         return behind(0, client, command);
     }
 
-    /// Does the same on a connection whose last `earlier` commands are not answered yet.
+    /// Works like [#of], on a connection that still awaits the replies to its last `earlier` commands.
     static ReportedTrace behind(int earlier, RespClient client, String... command) throws IOException {
         return measure(earlier, List.of(), client, command);
     }
 
-    /// Does the same at the end of a pipeline.
+    /// Works like [#of], but sends the command at the end of a pipeline.
     static ReportedTrace after(List<List<String>> pipeline, RespClient client, String... command) throws IOException {
         return measure(pipeline.size(), pipeline, client, command);
     }
@@ -45,12 +45,12 @@ record ReportedTrace(long measured, List<String> words) {
         return new ReportedTrace(measured, Arrays.asList(answer.split("\n", -1)));
     }
 
-    /// The number that follows the first `name`.
+    /// Returns the number that follows the first occurrence of `name`.
     long number(String name) {
         return Long.parseLong(words.get(words.indexOf(name) + 1));
     }
 
-    /// The time of a kind, such as `waiting`, or of a stage of the path, such as `link`.
+    /// Returns the total time of one kind, such as `waiting`, or of one stage, such as `link`.
     long timeOf(String name) {
         long micros = 0;
         // Each span has a stage, a node, a kind and a time.
@@ -61,7 +61,7 @@ record ReportedTrace(long measured, List<String> words) {
         return micros;
     }
 
-    /// The first node at which this stage took time.
+    /// Returns the first node on which this stage took time.
     String nodeOf(String stage) {
         return words.get(words.indexOf(stage) + 1);
     }
@@ -70,7 +70,8 @@ record ReportedTrace(long measured, List<String> words) {
         return number("total");
     }
 
-    /// The difference between the breakdown's total and the client's measurement, as a share of the latter.
+    /// Returns the difference between the breakdown's total and the client's measurement, as a fraction of the
+    /// measurement.
     double difference() {
         return Math.abs(measured - total()) / (double) measured;
     }

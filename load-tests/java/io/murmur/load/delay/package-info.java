@@ -1,6 +1,5 @@
-/// Checks whether the latency breakdown is right, and measures its cost.
-///
-/// Commands: `load-tests/run delay-tracing`, `load-tests/run tracing-cost`.
+/// Checks that the latency breakdown of `KV.DELAYS` is correct (`load-tests/run delay-tracing`), and measures its
+/// cost (`load-tests/run tracing-cost`).
 @NullMarked
 package io.murmur.load.delay;
 

@@ -8,10 +8,11 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// The nodes as the clients of a user see them. A client begins with its own node.
+/// A view of the nodes as an application's clients see them. Each client first connects to its own node.
 ///
-/// @param homes the node with which each client begins. The numbers of this fleet are indexes of that list
-/// @param roam whether a client that cannot connect to its node goes on with the others
+/// @param homes the node that each client connects to first. The node numbers of this [Fleet] are indexes into this
+///     list
+/// @param roam whether a client that cannot connect to its node fails over to the other nodes
 public record Clients(MurmurFleet nodes, List<Integer> homes, List<String> login, boolean roam) implements Fleet {
 
     @Override

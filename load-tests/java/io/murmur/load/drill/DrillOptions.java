@@ -10,8 +10,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/// Options that all of these load tests have: the folder for data, the file for the report, and the nodes to
-/// start.
+/// The command-line options that the drills share: the data directory, the report file, and the program that starts
+/// the nodes.
 public final class DrillOptions {
 
     @Spec(Spec.Target.MIXEE)
@@ -28,13 +28,13 @@ public final class DrillOptions {
             description = "Start script of Murmur (default: ${DEFAULT-VALUE}).")
     private Path murmur = Path.of("bin/murmur");
 
-    /// Uses these paths for data and report by default.
+    /// Creates the options with these default paths for the data and the report.
     public DrillOptions(String data, String report) {
         this.data = Path.of(data);
         this.report = Path.of(report);
     }
 
-    /// Creates a plan from the other options. Invalid values are reported to the user.
+    /// Creates a plan from a command's own options, and reports invalid values as a usage error.
     public <P> P checked(Supplier<P> plan) {
         try {
             return plan.get();
@@ -43,7 +43,7 @@ public final class DrillOptions {
         }
     }
 
-    /// The folder for data, new and empty.
+    /// Creates or empties the data directory, and returns it.
     public Path newFolder() throws IOException {
         Folders.renew(data);
         return data;
@@ -53,13 +53,13 @@ public final class DrillOptions {
         return murmur.toAbsolutePath();
     }
 
-    /// The file of the report, in an existing folder.
+    /// Returns the path of the report, after creating its directory.
     public Path report() throws IOException {
         Files.createDirectories(report.toAbsolutePath().getParent());
         return report;
     }
 
-    /// Writes the report to the screen and to its file.
+    /// Writes the report to standard output and to its file.
     public void tell(List<String> lines) throws IOException {
         lines.forEach(System.out::println);
         Files.write(report(), lines);

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// What a drill has shown, line by line, and what was wrong.
+/// Collects the lines of a drill's report and the violations that the drill found.
 public final class Findings {
 
-    /// The errors that clients have to expect when a node stops (`src/docs/clients.md`, "Errors"); "no answer" is a
-    /// lost connection.
+    /// The errors that clients must expect when a node stops (`src/docs/clients.md`, "Errors"). "no answer" stands
+    /// for a lost connection.
     private static final Set<String> DOCUMENTED =
             Set.of("OVERLOADED", "TRYAGAIN", "CLUSTERDOWN", "UNKNOWN", "no answer");
 
@@ -37,7 +37,7 @@ public final class Findings {
         faults.addAll(sentences);
     }
 
-    /// Judges the errors that clients got.
+    /// Checks that clients got only the documented errors.
     public void errors(String stage, Map<String, Integer> errors) {
         say(stage + ": errors of clients: " + (errors.isEmpty() ? "none" : new TreeMap<>(errors)));
         errors.forEach((error, count) -> {
@@ -47,7 +47,7 @@ public final class Findings {
         });
     }
 
-    /// Judges how long clients of each node waited for an acknowledged write.
+    /// Checks how long the clients of each node waited for an acknowledged write.
     public void gaps(Service service, int nodes, List<Event> history, long gapMillis) {
         for (int node = 0; node < nodes; node++) {
             double millis = service.longestGapNanos(node, history) / NANOS_PER_MILLI;
@@ -64,9 +64,9 @@ public final class Findings {
         }
     }
 
-    /// Judges everything that clients were shown.
+    /// Checks every value that clients have read.
     ///
-    /// @param keys what the keys of these events are called in the report
+    /// @param keys the name that the report uses for the keys of these events
     public void history(String keys, List<Event> events) {
         Checker.Verdict verdict = Checker.check(events);
         long writes = events.stream()
@@ -84,7 +84,7 @@ public final class Findings {
         return faults.isEmpty();
     }
 
-    /// The report.
+    /// Returns the lines of the report.
     public List<String> report() {
         List<String> report = new ArrayList<>(lines);
         faults.stream().limit(SHOWN_MAX).forEach(fault -> report.add("BROKEN: " + fault));

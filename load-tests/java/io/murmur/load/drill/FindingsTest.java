@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// The judgement of a drill must detect each kind of fault.
+/// Checks that [Findings] detects each kind of violation.
 final class FindingsTest {
 
     private static final long MILLI = 1_000_000;

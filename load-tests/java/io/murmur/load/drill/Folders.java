@@ -7,17 +7,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Folders for the data of a run.
+/// Creates, copies and deletes the data directories of a run.
 public final class Folders {
 
-    /// Marks a folder as created by a load test. No other folder is ever deleted.
+    /// The name of the file that marks a directory as created by a load test. [#renew] never empties a directory
+    /// without it.
     private static final String MARK = ".load-data";
 
     private Folders() {}
 
-    /// Creates `folder`, or empties it.
+    /// Creates the directory, or empties it.
     ///
-    /// @throws IOException if it holds files that no earlier run has created
+    /// @throws IOException if it contains files that were not created by an earlier run
     public static void renew(Path folder) throws IOException {
         if (Files.exists(folder)) {
             delete(folder);
@@ -26,7 +27,7 @@ public final class Folders {
         Files.createFile(folder.resolve(MARK));
     }
 
-    /// Copies a folder with all that it holds to a place where there is none.
+    /// Copies a directory recursively. The destination must not exist.
     public static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.toList()) {
@@ -44,7 +45,7 @@ public final class Folders {
         remove(folder);
     }
 
-    /// Deletes a folder that this run has created, with all that it holds.
+    /// Recursively deletes a directory that this run has created.
     public static void remove(Path folder) throws IOException {
         List<Path> all;
         try (Stream<Path> found = Files.walk(folder)) {

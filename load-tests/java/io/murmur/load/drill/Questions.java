@@ -19,27 +19,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// Asks single nodes, as an operator does.
+/// Sends requests to single nodes and runs `murmur` commands, as an operator does.
 ///
-/// @param program the start script whose commands are used
-/// @param plainPorts the ports of all nodes for clients that know nothing of Redis Cluster
+/// @param program the start script that runs the commands
+/// @param plainPorts each node's port for clients without Redis Cluster support
 /// @param login the first command on each connection
-/// @param limitMillis how long to wait for what has to become true
+/// @param limitMillis the timeout for waiting on a condition
 public record Questions(
         MurmurFleet nodes, Path program, List<Integer> plainPorts, List<String> login, long limitMillis) {
 
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final long PAUSE_MILLIS = 50;
 
-    /// Something that becomes true.
+    /// A condition that is polled until it holds.
     public interface Condition {
         boolean holds() throws IOException;
     }
 
-    /// Waits until something is true.
+    /// Waits until a condition holds.
     ///
-    /// @return how long that took, in milliseconds
-    /// @throws IOException if it is not true within the limit
+    /// @return the time that it took, in milliseconds
+    /// @throws IOException on timeout
     public long await(String what, Condition condition) throws IOException {
         long beginNanos = System.nanoTime();
         while (!condition.holds()) {
@@ -55,9 +55,9 @@ public record Questions(
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNanos);
     }
 
-    /// Waits until a node that was started serves.
+    /// Waits until a started node is ready.
     ///
-    /// @return how long that took, in milliseconds
+    /// @return the time that it took, in milliseconds
     public long awaitReady(int node) throws IOException {
         return await("node " + node + " is ready", () -> {
             if (!nodes.isRunning(node)) {
@@ -67,9 +67,9 @@ public record Questions(
         });
     }
 
-    /// Waits until `murmur verify`, asked of one node, finds all replicas equal.
+    /// Runs `murmur verify` against one node until it finds all replicas equal.
     ///
-    /// @return a sentence for the report
+    /// @return a line for the report
     public String awaitAgreement(int node) throws IOException {
         int[] comparisons = {0};
         long millis = await("node " + node + " finds all replicas equal", () -> {
@@ -80,7 +80,7 @@ public record Questions(
                 + " comparisons";
     }
 
-    /// Whether a node says that it serves.
+    /// Returns whether a node reports that it is ready.
     public boolean isReady(int node) {
         try {
             page(node, "/health/ready");
@@ -90,18 +90,18 @@ public record Questions(
         }
     }
 
-    /// The members and the plan as a node shows them. Asks by HTTP, since a start of `murmur plan` would take CPU time
-    /// from the nodes.
+    /// Returns the members and the plan as one node reports them. Uses HTTP, because starting `murmur plan` would
+    /// take CPU time from the nodes.
     public PlanDocument plan(int node) throws IOException {
         return StatusJson.readPlan(page(node, "/plan"));
     }
 
-    /// The status of a node, by HTTP.
+    /// Fetches the status of a node over HTTP.
     public NodeStatus status(int node) throws IOException {
         return StatusJson.read(page(node, "/status"));
     }
 
-    /// @throws IOException if the node does not answer, or answers with an error
+    /// @throws IOException if the node does not reply, or replies with an error
     private byte[] page(int node, String path) throws IOException {
         URLConnection page =
                 URI.create("http://" + nodes.httpServer(node) + path).toURL().openConnection(Proxy.NO_PROXY);
@@ -113,17 +113,17 @@ public record Questions(
         }
     }
 
-    /// What a node answers at its port for Redis Cluster, errors included.
+    /// Sends a command to a node's cluster port, and returns the reply or the error.
     public String ask(int node, String... command) {
         return ask(nodes.address(node), login, List.<String[]>of(command));
     }
 
-    /// What a node answers to another user.
+    /// Works like [#ask], but logs in as another user.
     public String askAs(List<String> user, int node, String... command) {
         return ask(nodes.address(node), user, List.<String[]>of(command));
     }
 
-    /// What a node answers at its plain port to the last of these commands, or to the first one that it refuses.
+    /// Sends commands to a node's plain port. Returns the first error, or else the reply to the last command.
     public String askPlainly(int node, String[]... commands) {
         return ask(Ports.loopback(plainPorts.get(node)), login, List.of(commands));
     }
@@ -148,7 +148,7 @@ public record Questions(
         return commandUnder(List.of(), node, words);
     }
 
-    /// As [#command], started by another program such as `env` or `timeout`.
+    /// Works like [#command], but through a wrapper program such as `env` or `timeout`.
     public Commands.Ended commandUnder(List<String> starter, int node, String... words) throws IOException {
         return Commands.run(commandLine(starter, node, words));
     }
@@ -170,9 +170,9 @@ public record Questions(
         return all;
     }
 
-    /// As [#command], for one that must succeed.
+    /// Works like [#command], but throws if the command fails.
     ///
-    /// @return its output
+    /// @return the command's output
     public String succeed(int node, String... words) throws IOException {
         Commands.Ended ended = command(node, words);
         if (ended.exit() != 0) {

@@ -1,5 +1,5 @@
-/// Common parts of the load tests that start nodes of Murmur: [DrillOptions], folders for data, [Clients],
-/// the [Questions] of an operator, and [Findings].
+/// Common parts of the load tests that start Murmur nodes: command-line options ([DrillOptions]), data directories
+/// ([Folders]), client connections ([Clients]), an operator's requests ([Questions]), and the report ([Findings]).
 @NullMarked
 package io.murmur.load.drill;
 

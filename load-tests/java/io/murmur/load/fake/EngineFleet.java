@@ -25,18 +25,18 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Three nodes in memory that share the keys of one engine, with transactions. They are linearizable unless a
-/// [Lie] is chosen, and serve while two nodes run.
+/// Three fake in-memory nodes that share one command engine, and support transactions. They serve while at least two
+/// nodes run. They are linearizable unless a [Lie] is chosen.
 public final class EngineFleet implements Fleet {
 
-    /// The wrong behaviour that begins when a node is killed.
+    /// A deliberate bug that takes effect when a node is killed.
     public enum Lie {
         NONE,
-        /// What was changed last in each key is undone once.
+        /// The last change to each key is undone, once.
         FORGETS,
-        /// Every third `APPEND` is done twice.
+        /// Every third `APPEND` is applied twice.
         REPEATS,
-        /// Watched keys change before each transaction, and it is carried out all the same.
+        /// Watched keys change before each transaction, but the transaction is executed anyway.
         IGNORES_WATCH
     }
 
@@ -64,7 +64,7 @@ public final class EngineFleet implements Fleet {
         }
     }
 
-    /// What one connection has watched, and the commands since `MULTI`.
+    /// The state of one connection: its watched keys, and the commands since `MULTI`.
     private final class Session implements Function<List<String>, String> {
 
         private final Map<Key, Long> watched = new HashMap<>();
@@ -161,7 +161,7 @@ public final class EngineFleet implements Fleet {
                 }
             }
         }
-        // Not under the lock, which its connections may wait for.
+        // Close the node outside the lock, because its connections may be waiting for the lock.
         if (running != null) {
             try {
                 running.close();

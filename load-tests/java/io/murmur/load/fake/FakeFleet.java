@@ -12,20 +12,20 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Three nodes in memory that share one map. They are linearizable unless a [Lie] is chosen, and serve while
-/// two nodes run.
+/// Three fake in-memory nodes that share one map. They serve while at least two nodes run. They are linearizable
+/// unless a [Lie] is chosen.
 public final class FakeFleet implements Fleet {
 
-    /// The wrong behaviour that begins when a node is killed.
+    /// A deliberate bug that takes effect when a node is killed.
     public enum Lie {
         NONE,
-        /// Every tenth key has its previous value again.
+        /// Every tenth key reverts to its previous value.
         FORGETS,
-        /// Deleted keys have their last value again.
+        /// Deleted keys get their last value back.
         RESURRECTS,
-        /// Reads find no values any more, though writes are still acknowledged.
+        /// Reads find no values, although writes are still acknowledged.
         LOSES_ALL,
-        /// Writes are refused from now on.
+        /// All further writes are rejected.
         REFUSES
     }
 

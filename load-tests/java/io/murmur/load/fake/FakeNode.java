@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// A server on a free port with one virtual thread for each connection. Its handler returns answers in raw
+/// A fake Redis server with one virtual thread for each connection. A handler maps each command to a reply in raw
 /// RESP.
 public final class FakeNode implements AutoCloseable {
 
@@ -25,18 +25,18 @@ public final class FakeNode implements AutoCloseable {
     private final Thread acceptor;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
-    /// @param port 0 for a free one
+    /// @param port the port to listen on, or 0 for any free port
     public FakeNode(int port, Function<List<String>, String> handler) throws IOException {
         this(new ServerSocket(), port, handler);
     }
 
-    /// @param server is not bound yet, and may encrypt
+    /// @param server an unbound server socket, which may use TLS
     public FakeNode(ServerSocket server, int port, Function<List<String>, String> handler) throws IOException {
         this(server, port, () -> handler);
     }
 
-    /// @param server is not bound yet, and may encrypt
-    /// @param handlers gives each connection a handler of its own
+    /// @param server an unbound server socket, which may use TLS
+    /// @param handlers creates a separate handler for each connection
     public FakeNode(ServerSocket server, int port, Supplier<Function<List<String>, String>> handlers)
             throws IOException {
         this.handlers = handlers;
@@ -77,7 +77,8 @@ public final class FakeNode implements AutoCloseable {
         }
     }
 
-    /// Reads one command; an empty list at the end. Lengths count characters, which are bytes in this encoding.
+    /// Reads one command, or returns an empty list at the end of the stream. Lengths count characters, which equal
+    /// bytes in this encoding.
     private static List<String> next(BufferedReader in) throws IOException {
         String head = in.readLine();
         List<String> words = new ArrayList<>();
@@ -107,7 +108,7 @@ public final class FakeNode implements AutoCloseable {
         }
     }
 
-    /// The port is free only when the accepting thread has ended.
+    /// Waits for the accepting thread to end, because the port is not free before that.
     private void awaitAcceptor() {
         try {
             acceptor.join();

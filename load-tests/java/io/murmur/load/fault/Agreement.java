@@ -14,12 +14,12 @@ import java.util.List;
 /// Asks Murmur itself whether the replicas agree.
 ///
 /// @param program the start script
-/// @param server HTTP address of a node, such as `10.77.0.1:7380`
+/// @param server the HTTP address of a node, such as `10.77.0.1:7380`
 public record Agreement(String program, String server) {
 
     private static final Duration LIMIT = Duration.ofSeconds(40);
 
-    /// Whether the clocks and Merkle tree roots of all replicas are equal now.
+    /// Returns whether the clocks and Merkle tree roots of all replicas are currently equal.
     public boolean isReached() throws IOException {
         try (HttpClient client = HttpClient.newHttpClient()) {
             HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + server + "/verify?read=false"))
@@ -36,14 +36,14 @@ public record Agreement(String program, String server) {
 
     /// Compares every row (`murmur verify`).
     ///
-    /// @return its output if it found a difference
+    /// @return the command's output if it found a difference, else an empty list
     List<String> verify() throws IOException {
         Commands.Ended ended = Commands.run(List.of(program, "verify", "--address", server));
         return ended.exit() == 0 ? List.of() : List.of("murmur verify: " + ended.output());
     }
 
-    /// The network partitions that the nodes noticed (`murmur cuts`). It succeeds if each node has synchronised
-    /// with all others.
+    /// Runs the command that lists the network partitions that the nodes noticed. It succeeds if each node has
+    /// synchronised with all others.
     Commands.Ended cuts() throws IOException {
         return Commands.run(List.of(program, "cuts", "--address", server));
     }

@@ -14,30 +14,31 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/// Measures when, after a network partition, each node shows the writes that were made through the others
-/// before its end.
+/// Measures how soon after a network partition each node returns the writes that other nodes accepted before the
+/// partition healed.
 final class Arrivals {
 
-    /// Two moments, in nanoseconds of this process; empty if not reached in time.
+    /// Two points in time, by this process's `System.nanoTime()`. Each is empty after a timeout.
     ///
-    /// @param first when each node had shown a write from another side of the network partition
-    /// @param all when every node showed every write
+    /// @param first when each node had returned a write from another side of the network partition
+    /// @param all when every node returned every write
     record Moments(OptionalLong first, OptionalLong all) {}
 
-    /// When one node first showed a write that was made through another one, and when it showed all of them.
+    /// When the node `reader` first returned a write that was made through the node `writer`, and when it returned
+    /// all of them.
     private record Seen(int reader, int writer, long firstNanos, long allNanos) {}
 
     private static final long NEVER = Long.MAX_VALUE;
     private static final long POLL_MILLIS = 20;
     private static final int TIMEOUT_MILLIS = 1_000;
-    /// The last keys that each client wrote.
+    /// How many of each client's most recently written keys are checked.
     private static final int KEYS = 20;
 
     private final Fleet fleet;
     private final List<List<Written>> before;
     private final long limitNanos;
 
-    /// @param before the writes made through each node before the end of the network partition
+    /// @param before the writes made through each node before the network partition healed
     Arrivals(Fleet fleet, List<List<Written>> before, long limitMillis) {
         this.fleet = fleet;
         this.before = before.stream().map(Arrivals::last).toList();
@@ -49,7 +50,7 @@ final class Arrivals {
         return kept.subList(Math.max(0, kept.size() - KEYS), kept.size());
     }
 
-    /// Reads from every node until it shows all writes.
+    /// Reads from every node until it returns all writes.
     Moments await(Fault fault) {
         int nodes = fleet.size();
         List<Future<Seen>> watching = new ArrayList<>();

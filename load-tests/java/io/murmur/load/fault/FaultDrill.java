@@ -34,8 +34,9 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Carries out one fault after the other: load on every node, the fault, its end, more load, and a pause. Then
-/// the replicas must agree, and every written key is read through every node.
+/// Injects one fault after another. For each fault, the drill puts load on every node, injects and heals the fault,
+/// continues the load, and then stops it. The replicas must then agree, and every written key is read through every
+/// node.
 final class FaultDrill {
 
     private static final double NANOS = 1e9;
@@ -81,7 +82,7 @@ final class FaultDrill {
             Members members,
             Map<String, Integer> errors) {}
 
-    /// Carries out one fault. All nodes run afterwards.
+    /// Injects and heals one fault, and checks the result. All nodes are running afterwards.
     Outcome run(Fault fault) throws IOException {
         stages++;
         Load load = plan.load().withPrefix("f" + stages + ":");
@@ -93,7 +94,7 @@ final class FaultDrill {
             faults.add("replicas do not agree " + plan.agreeMillis() + " ms after the end of the load");
         }
         faults.addAll(agreement.verify());
-        // Replicas agree only when the load has stopped, since writes keep them different.
+        // Replicas can agree only after the load has stopped, because writes keep them different.
         Commands.Ended cuts = awaitNoCut();
         if (cuts.exit() != 0) {
             faults.add("murmur cuts: not all nodes have come together again");
@@ -132,7 +133,7 @@ final class FaultDrill {
                 faults);
     }
 
-    /// The first of several network partitions in the output, which are separated by empty lines.
+    /// Returns the first network partition in the output, in which the entries are separated by empty lines.
     private static String newest(String cuts) {
         return cuts.split("\n\n", 2)[0];
     }
@@ -174,7 +175,7 @@ final class FaultDrill {
         }
     }
 
-    /// Waits for each node in turn.
+    /// Waits until each node, one after another, serves again.
     private OptionalLong awaitServed() throws IOException {
         OptionalLong last = OptionalLong.empty();
         for (int node : all) {
@@ -194,7 +195,7 @@ final class FaultDrill {
         }
     }
 
-    /// A condition that is checked until it holds.
+    /// A condition that is polled until it holds.
     private interface Question {
         boolean holds() throws IOException;
     }
@@ -210,8 +211,8 @@ final class FaultDrill {
         return OptionalLong.empty();
     }
 
-    /// The network partitions that the nodes noticed, as soon as all nodes have come together again, or at the
-    /// end of the time they have for it.
+    /// Waits until all nodes have synchronised again, or until the timeout. Returns their report of the network
+    /// partitions that they noticed.
     private Commands.Ended awaitNoCut() throws IOException {
         long limitNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(plan.agreeMillis());
         Commands.Ended cuts = agreement.cuts();
@@ -245,15 +246,16 @@ final class FaultDrill {
         return write.beginNanos() >= seen.fromNanos() && !write.mayEndAfter(seen.healNanos());
     }
 
-    /// Two writes cannot know of each other if both were made while a network partition separated their nodes.
+    /// Returns a test of whether one write may have seen another. That is impossible if both were made while a
+    /// network partition separated their nodes.
     private BiPredicate<Written, Written> mayKnow(Seen seen) {
         return (one, other) -> !(isWithin(one, seen)
                 && isWithin(other, seen)
                 && seen.fault().separates(one.node(), other.node(), all.size()));
     }
 
-    /// The nodes that should have served clients during the fault but did not. In a network partition all nodes
-    /// should, where one replica is enough.
+    /// Describes the nodes that should have served clients during the fault, but did not. During a network
+    /// partition, all nodes must serve writes that need only one replica.
     private List<String> unserved(Seen seen) {
         List<String> faults = new ArrayList<>();
         Service service = service(seen);

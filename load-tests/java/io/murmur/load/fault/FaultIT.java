@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// A short fault test of the packaged program. `load-tests/run fault-test` is the long one, which also limits the
-/// time until writes cross a network partition that has ended.
+/// A short fault test of the packaged program. The long version is `load-tests/run fault-test`, which also limits how
+/// long writes take to cross a healed network partition.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
 final class FaultIT {

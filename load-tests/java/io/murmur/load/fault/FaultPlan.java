@@ -4,11 +4,11 @@ import io.murmur.load.history.Load;
 
 /// The parameters of a fault test.
 ///
-/// @param load of the clients; each fault uses another key prefix
-/// @param steadyMillis load before and after a fault
+/// @param load the load of the clients. Each fault uses its own key prefix
+/// @param steadyMillis how long the load runs before and after a fault
 /// @param faultMillis how long a fault lasts
-/// @param readyMillis limit for all nodes to serve again, and for all reads afterwards
-/// @param agreeMillis limit for the replicas to agree once the load has stopped
-/// @param firstMillis limit for the first write to reach the other side after a network partition; 0 for none
+/// @param readyMillis the timeout for all nodes to serve again, and for the final reads
+/// @param agreeMillis the timeout for the replicas to agree after the load has stopped
+/// @param firstMillis the time limit for the first write to cross a healed network partition, or 0 for no limit
 record FaultPlan(
         Load load, long steadyMillis, long faultMillis, long readyMillis, long agreeMillis, long firstMillis) {}

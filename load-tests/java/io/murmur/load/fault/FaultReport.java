@@ -20,8 +20,8 @@ final class FaultReport implements AutoCloseable {
         file.flush();
     }
 
-    /// Adds a line of the table and the wrong results. Only the file also gets Murmur's own report of a network
-    /// partition.
+    /// Adds the table row and the violations of one fault. Murmur's own report of a network partition is written
+    /// only to the file.
     void add(Outcome outcome) {
         add(outcome.line());
         outcome.cut().lines().forEach(line -> file.println("  | " + line));

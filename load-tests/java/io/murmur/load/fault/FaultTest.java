@@ -26,8 +26,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The command line of the fault test. Exit code 0: all guarantees were kept; 1: some were not; 2: wrong
-/// options; 3: the test cannot run on this machine.
+/// The command `load-tests/run fault-test`. It exits with 0 if all guarantees held, with 1 if one was violated, with
+/// 2 if the options are invalid, and with 3 if the test cannot run on this machine.
 @Command(
         name = "load-tests/run fault-test",
         mixinStandardHelpOptions = true,
@@ -84,7 +84,7 @@ public final class FaultTest implements Callable<Integer> {
     @Option(names = "--short-lived", description = "Runs nodes without the second compiler.")
     private boolean shortLived;
 
-    /// Creates an [Enclosure] and runs the test in it.
+    /// Runs the test in an [Enclosure], which is a set of private Linux namespaces.
     public static void main(String[] arguments) throws IOException {
         String obstacle = Enclosure.obstacle();
         if (!obstacle.isEmpty()) {

@@ -10,23 +10,22 @@ import java.util.TreeMap;
 
 /// The result of one fault.
 ///
-/// @param acknowledged writes acknowledged during the fault, with a majority as W
-/// @param bothSides the same for writes with W = 1
-/// @param increments of counters, acknowledged during the fault
-/// @param unknown writes of both kinds without an answer
-/// @param gapSeconds the longest time without an acknowledged write for clients of a node that should have
-///     served
-/// @param servedSeconds from the end of the fault until every node had acknowledged a write
-/// @param firstSeconds from the end of the fault until each node showed a write from each other side of the
-///     network partition
-/// @param allSeconds from the end of the fault until every node showed all earlier writes with W = 1
-/// @param agreedSeconds from the end of the load until the replicas agreed
-/// @param conflicts keys with several concurrent values
-/// @param reads that were checked
-/// @param errors that clients got, by their first word, during the whole load
+/// @param acknowledged the number of majority writes that were acknowledged during the fault
+/// @param bothSides the number of writes with W = 1 that were acknowledged during the fault
+/// @param increments the number of counter increments that were acknowledged during the fault
+/// @param unknown the number of writes of both kinds that got no reply
+/// @param gapSeconds the longest time without an acknowledged write on a node that should have served
+/// @param servedSeconds the time from the end of the fault until every node had acknowledged a write
+/// @param firstSeconds the time from the end of the fault until each node returned a write from each other side of
+///     the network partition
+/// @param allSeconds the time from the end of the fault until every node returned all earlier writes with W = 1
+/// @param agreedSeconds the time from the end of the load until the replicas agreed
+/// @param conflicts the number of keys with several concurrent values
+/// @param reads the number of checked reads
+/// @param errors the number of client errors during the whole load, by error code
 /// @param cut Murmur's own report of a network partition; empty if there was none
-/// @param violations of guarantees about values, a sentence each
-/// @param faults other wrong results, a sentence each
+/// @param violations one message for each violated guarantee about values
+/// @param faults one message for each other failed check
 record Outcome(
         Fault fault,
         long acknowledged,
@@ -55,7 +54,7 @@ record Outcome(
         return violations.isEmpty() && faults.isEmpty();
     }
 
-    /// The head of a table of [#line].
+    /// Returns the header of the table whose rows [#line] formats.
     static String head() {
         return String.format(
                 Locale.ROOT,

@@ -14,15 +14,15 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.List;
 
-/// One connection with at most as many requests under way as it has codecs. Each request uses one codec until
-/// it is answered. Answers arrive in the order of the requests. Belongs to one thread.
+/// One connection of the load generator. Each request in flight occupies one codec until its reply arrives, so the
+/// number of codecs limits the pipeline depth. Replies arrive in request order. Not thread-safe.
 final class Connection implements AutoCloseable {
 
     /// Receives the results of requests.
     interface Answers {
-        /// Called when one request is answered.
+        /// Called when the reply to one request has arrived.
         ///
-        /// @param dueNanos the time from which the latency of the request counts
+        /// @param dueNanos the time from which the latency of the request is measured
         void answered(Connection connection, Reply reply, long dueNanos);
     }
 
@@ -33,7 +33,8 @@ final class Connection implements AutoCloseable {
     private final ByteBuffer out;
     private final SelectionKey interest;
 
-    /// The index of the codec with the oldest request under way, or of the next one to use if there is none.
+    /// The index of the codec with the oldest request in flight. If no request is in flight, the index of the next
+    /// codec to use.
     private int first;
     private int underWay;
     private String refusal = "";
@@ -72,7 +73,7 @@ final class Connection implements AutoCloseable {
         return place < dueNanos.length ? place : place - dueNanos.length;
     }
 
-    /// The message of the last error that the server returned.
+    /// Returns the message of the server's last error.
     String refusal() {
         return refusal;
     }

@@ -32,12 +32,12 @@ public final class Generator {
         }
     }
 
-    /// A generator that uses the same keys in every run.
+    /// Creates a generator that uses the same keys in every run.
     public Generator() {
         this(SEED);
     }
 
-    /// A generator whose keys depend on `seed`, for successive rounds with different keys.
+    /// Creates a generator whose keys depend on `seed`, so that successive rounds can use different keys.
     public Generator(long seed) {
         this.seed = seed;
     }

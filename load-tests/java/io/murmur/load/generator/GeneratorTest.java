@@ -66,8 +66,8 @@ final class GeneratorTest {
         }
     }
 
-    /// A pause of the store delays all requests that become due meanwhile, though only few of them are under
-    /// way.
+    /// A pause of the store delays all requests that become due during the pause, although only a few of them are
+    /// in flight.
     @Test
     void openLoopMeasuresLatencyFromDueTime() throws Exception {
         long pauseMillis = 400;
@@ -104,7 +104,7 @@ final class GeneratorTest {
         }
     }
 
-    /// First answers may arrive together with the last messages of the handshake.
+    /// The first replies may arrive together with the last messages of the TLS handshake.
     @Test
     void encryptsRequestsAndAnswers(@TempDir Path folder) throws Exception {
         SSLContext context = Certificates.read(new TestCertificates(folder).issue("node", "127.0.0.1"))
@@ -117,7 +117,7 @@ final class GeneratorTest {
         }
     }
 
-    /// The server answers only when ten requests have arrived.
+    /// The server replies only after ten requests have arrived.
     @Test
     void sendsPipelinedRequestsWithoutWaiting() throws Exception {
         int depth = 10;
@@ -129,7 +129,7 @@ final class GeneratorTest {
         }
     }
 
-    /// Answers on one connection, until it is closed.
+    /// Serves one connection until it is closed, and replies to `requests` requests at a time.
     private static void answerTogether(ServerSocket server, int requests) {
         byte[] answers = "$-1\r\n".repeat(requests).getBytes(StandardCharsets.US_ASCII);
         int requestBytes = "*2\r\n$3\r\nGET\r\n$16\r\nkey:000000000042\r\n".length();

@@ -11,7 +11,7 @@ sealed interface Keys {
 
     long next();
 
-    /// Uniformly distributed random keys, without end. One per thread.
+    /// An endless sequence of uniformly distributed random keys. Each thread has its own instance.
     record Uniform(SplittableRandom random, long keys) implements Keys {
         @Override
         public long next() {
@@ -19,7 +19,7 @@ sealed interface Keys {
         }
     }
 
-    /// Each key once. Shared by all threads.
+    /// A sequence that returns each key once. All threads share one instance.
     record Each(AtomicLong upcoming, long keys) implements Keys {
         @Override
         public long next() {

@@ -16,10 +16,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/// One thread of the generator with its share of the connections.
+/// One thread of the generator, with its share of the connections.
 ///
-/// Its states are: connecting; running until `untilNanos` or the last key; then draining until all requests are
-/// answered or the time limit is reached.
+/// It first connects. Then it sends requests until `untilNanos` or until the last key. Finally, it waits until all
+/// requests have a reply or time out.
 final class Loop implements Callable<Tally>, AutoCloseable {
 
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -28,7 +28,7 @@ final class Loop implements Callable<Tally>, AutoCloseable {
 
     private final Selector selector = Selector.open();
     private final List<Connection> connections = new ArrayList<>();
-    /// Contains a connection once for each additional request that it can send.
+    /// The free pipeline slots. A connection appears once for each additional request that it can send.
     private final ArrayDeque<Connection> free = new ArrayDeque<>();
     private final Connection.Answers answers = this::finish;
     private final Tally tally = new Tally();
@@ -48,7 +48,7 @@ final class Loop implements Callable<Tally>, AutoCloseable {
         this.random = random;
     }
 
-    /// @param codecs one for each request that may be under way
+    /// @param codecs one codec for each request that may be in flight
     void connect(InetSocketAddress address, List<Codec> codecs, int bufferBytes) throws IOException {
         Connection connection = Connection.open(address, codecs, bufferBytes, selector);
         connections.add(connection);
@@ -80,7 +80,7 @@ final class Loop implements Callable<Tally>, AutoCloseable {
         return upcomingKey == Keys.NONE && underWay == 0;
     }
 
-    /// Requests that go to the same connection in succession are sent together.
+    /// Sends the requests that are due. Successive requests on the same connection are sent together.
     private void sendDue(long nowNanos) throws IOException {
         while (canSend(nowNanos)) {
             Connection connection = free.remove();
@@ -105,8 +105,8 @@ final class Loop implements Callable<Tally>, AutoCloseable {
         }
     }
 
-    /// Waits for answers, or until the next request is due. A selector can only wait for whole milliseconds, so
-    /// shorter times are slept.
+    /// Waits for replies, or until the next request is due. A selector can wait only for whole milliseconds, so the
+    /// thread sleeps for shorter times.
     private void await(long nowNanos) throws IOException {
         long restNanos =
                 free.isEmpty() || upcomingKey == Keys.NONE ? Long.MAX_VALUE : pace.dueNanos(nowNanos) - nowNanos;
@@ -151,8 +151,8 @@ final class Loop implements Callable<Tally>, AutoCloseable {
         }
     }
 
-    /// Counts the requests under way, and those that an open loop could not send because no connection was
-    /// free.
+    /// Counts the requests that are still in flight, and the requests that an open loop could not send because no
+    /// connection was free.
     private void countUnanswered() {
         for (int index = 0; index < underWay; index++) {
             tally.record(Reply.PENDING, 0);

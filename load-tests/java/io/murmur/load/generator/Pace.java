@@ -3,19 +3,21 @@ package io.murmur.load.generator;
 /// Decides when the requests of one thread are due. Times are monotonic nanoseconds.
 sealed interface Pace {
 
-    /// When the next request is due. The result is `nowNanos` if the request only waits for a free connection.
+    /// Returns when the next request is due. The result is `nowNanos` if the request waits only for a free
+    /// connection.
     long dueNanos(long nowNanos);
 
-    /// Takes the next request; returns the time from which its latency counts.
+    /// Takes the next request, and returns the time from which its latency is measured.
     long take(long nowNanos);
 
-    /// Whether a request was due before the end and has not been sent.
+    /// Returns whether a request was due before `untilNanos` and has not been sent.
     boolean owes(long untilNanos);
 
-    /// The time that decides whether a request belongs to the recorded part of a round.
+    /// Returns the time that decides whether a request belongs to the recorded part of a round.
     long countedNanos(long dueNanos, long doneNanos);
 
-    /// Sends a new request as soon as a connection is free, so the load falls when the store is slow.
+    /// A closed loop. It sends a new request as soon as a connection is free, so the load falls when the store is
+    /// slow.
     record Closed() implements Pace {
         @Override
         public long dueNanos(long nowNanos) {
@@ -38,8 +40,8 @@ sealed interface Pace {
         }
     }
 
-    /// Requests are due at fixed intervals, whatever the store does. The latency of a request counts from its
-    /// due time even if no connection was free. So a pause of the store shows in all requests that it delayed.
+    /// An open loop. Requests are due at fixed intervals, regardless of the store's speed. Latency is measured from
+    /// the due time even if no connection was free, so a pause of the store shows in all requests that it delayed.
     final class Open implements Pace {
         private final long startNanos;
         private final double intervalNanos;
@@ -67,15 +69,16 @@ sealed interface Pace {
             return dueNanos(untilNanos) < untilNanos;
         }
 
-        /// Late requests count, too. Without them the highest latencies would be missing.
+        /// Returns the due time, so that late replies count too. Without them, the highest latencies would be
+        /// missing.
         @Override
         public long countedNanos(long dueNanos, long doneNanos) {
             return dueNanos;
         }
     }
 
-    /// Requests are due at fixed intervals, at a higher rate than the store can serve. Only requests answered
-    /// during the recorded time count, since later ones are answered without load.
+    /// An open loop whose rate exceeds the store's capacity. Only replies that arrive during the recorded time
+    /// count, because the store produces later replies without load.
     record Flood(Open schedule) implements Pace {
         @Override
         public long dueNanos(long nowNanos) {

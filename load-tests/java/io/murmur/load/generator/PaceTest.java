@@ -13,14 +13,14 @@ final class PaceTest {
 
     private final Pace.Open open = new Pace.Open(BEGIN, 10);
 
-    /// Requests that are answered late must count, so that their latency shows.
+    /// Requests with a late reply must count, so that their latency is reported.
     @Test
     void openLoopCountsAllRequestsDueBeforeEnd() {
         assertTrue(open.owes(END));
         assertEquals(BEGIN, open.countedNanos(open.take(END), END + 5));
     }
 
-    /// Otherwise requests that are answered after the end would count as throughput of the recorded time.
+    /// Otherwise replies that arrive after the end would count towards the throughput of the recorded time.
     @Test
     void floodCountsRequestsByTimeOfAnswer() {
         Pace flood = new Pace.Flood(open);

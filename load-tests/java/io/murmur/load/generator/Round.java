@@ -6,16 +6,16 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.function.Function;
 
-/// The parameters of one round.
+/// The parameters of one round of load.
 ///
-/// @param addresses of the servers; connections use them in turn
+/// @param addresses the addresses of the servers, which are assigned to the connections round-robin
 /// @param codecs creates the codec for a connection to an address
-/// @param depth requests that may be under way on a connection; above 1 only for stores that answer in the
-///     order of the requests, because each request has a codec of its own
-/// @param readPercent share of reads, the rest are writes
-/// @param perSecond requests per second of an open loop; 0 for a closed loop
-/// @param leadMillis how long load runs before it is recorded
-/// @param millis how long it is recorded
+/// @param depth the maximum number of requests in flight on a connection. It may exceed 1 only if the store replies
+///     in request order, because each request has its own codec
+/// @param readPercent the percentage of reads. The other requests are writes
+/// @param perSecond the request rate of an open loop, or 0 for a closed loop
+/// @param leadMillis how long the load runs before recording starts
+/// @param millis how long the load is recorded
 public record Round(
         List<InetSocketAddress> addresses,
         Function<InetSocketAddress, Codec> codecs,
@@ -30,18 +30,18 @@ public record Round(
         Aim aim) {
 
     private static final int BUFFER_BYTES_MIN = 32 * 1024;
-    /// Bytes that protocols add to a key and a value.
+    /// The maximum number of bytes that a protocol adds to a key and a value.
     private static final int FRAME_BYTES_MAX = 256;
 
     /// The purpose of a round.
     public enum Aim {
-        /// Writes each key once, and ends with the last one.
+        /// Writes each key once, and then ends.
         FILL,
-        /// Uses uniformly distributed random keys. Requests due in the recorded time count, however late they
-        /// are answered.
+        /// Uses uniformly distributed random keys. All requests that are due in the recorded time count, even
+        /// if their reply is late.
         MEASURE,
-        /// The same with more load than the store can serve. Requests answered in the recorded time count.
-        /// Those that could not be sent by its end are dropped.
+        /// Uses random keys, with more load than the store can serve. Only replies that arrive in the recorded
+        /// time count. Requests that could not be sent by the end are dropped.
         FLOOD
     }
 
@@ -54,7 +54,7 @@ public record Round(
         }
     }
 
-    /// Space for all requests that one connection may have under way.
+    /// Returns the buffer size for all requests that one connection may have in flight.
     int bufferBytes() {
         return Math.max(BUFFER_BYTES_MIN, depth * (space.valueBytes() + FRAME_BYTES_MAX));
     }

@@ -4,9 +4,10 @@ import io.murmur.load.codec.Reply;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
-/// The recorded results: latencies in nanoseconds of successful operations, and counts of the others.
+/// The recorded results of a round: the latencies of successful operations in nanoseconds, and the numbers of failed
+/// operations.
 ///
-/// Not thread-safe: each thread has its own, and they are added up afterwards.
+/// Not thread-safe. Each thread has its own instance, and the instances are added up afterwards.
 public final class Tally {
 
     private static final long LATENCY_NANOS_MAX = TimeUnit.MINUTES.toNanos(2);
@@ -33,7 +34,7 @@ public final class Tally {
         sent++;
     }
 
-    /// Notes the error message of a server.
+    /// Records a server's error message, unless an earlier one is recorded.
     void refusal(String sentence) {
         refusal = refusal.isEmpty() ? sentence : refusal;
     }
@@ -48,12 +49,12 @@ public final class Tally {
         refusal(other.refusal);
     }
 
-    /// Requests that were sent during the recorded time, whatever their result.
+    /// Returns the number of requests that were sent during the recorded time, whatever their result.
     public long sent() {
         return sent;
     }
 
-    /// Operations that succeeded.
+    /// Returns the number of successful operations.
     public long done() {
         return latencies.getTotalCount();
     }
@@ -62,17 +63,18 @@ public final class Tally {
         return refused;
     }
 
-    /// The first error message that a server returned; empty if there was none.
+    /// Returns the first error message from a server, or an empty string if there was none.
     public String refusal() {
         return refusal;
     }
 
-    /// Reads that found nothing.
+    /// Returns the number of reads that found no value.
     public long missing() {
         return missing;
     }
 
-    /// Requests without an answer some seconds after the end, including those that an open loop never sent.
+    /// Returns the number of requests that had no reply a few seconds after the end, including those that an open
+    /// loop never sent.
     public long unanswered() {
         return unanswered;
     }

@@ -1,10 +1,10 @@
 package io.murmur.load.generator;
 
-/// Called at the start and the end of the recorded part of a round, by the thread that called [Generator#run].
-/// Both calls must be short.
+/// A listener for the start and the end of the recorded part of a round. Both methods run on the thread that called
+/// [Generator#run], and must return quickly.
 public interface Watch {
 
-    /// Does nothing.
+    /// A listener that does nothing.
     Watch NONE = new Watch() {
         @Override
         public void started() {}

@@ -1,9 +1,9 @@
-/// The load generator: many connections on a few threads, one or several requests under way on each connection,
-/// and latencies in a histogram.
+/// The load generator. It drives many connections from a few threads, with one or more requests in flight on each
+/// connection, and records latencies in a histogram.
 ///
-/// It uses plain NIO and hand-written codecs, because it shares the cores with the servers. Its CPU time
-/// reduces theirs, so it must be low, and equal for all stores. Coordinated omission is avoided as Gil Tene
-/// describes it: in an open loop, latency counts from the moment a request was due. Entry: [Generator].
+/// It uses plain NIO and hand-written codecs, because it shares the cores with the servers. Its CPU use must be low,
+/// and equal for all stores. To avoid coordinated omission, as described by Gil Tene, an open loop measures latency
+/// from the time a request was due. Start reading at [Generator].
 @NullMarked
 package io.murmur.load.generator;
 

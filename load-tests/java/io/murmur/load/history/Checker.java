@@ -8,22 +8,21 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Checks a history of plain writes and reads.
+/// Checks a history of plain writes and reads for lost and stale values.
 ///
-/// A write is *superseded* for a read if a later write of its key was acknowledged before the read began. Later
-/// means that it began after the first one had been answered. A read may show only a write that began before
-/// the read ended and is not superseded for it. It may show any of several concurrent writes. An empty key
-/// counts as deleted before all writes.
+/// A write is *superseded* for a read if a later write of its key was acknowledged before the read began. A write is
+/// later if it began after the first write got its reply. A read may return only a write that began before the read
+/// ended, and that is not superseded for this read. It may return any of several concurrent writes. A key that was
+/// never written counts as deleted before all writes.
 ///
-/// A write without an answer may take effect at any later time, so it is never superseded. A read that shows
-/// one is allowed, even if writes were acknowledged that began after its client had given up. Such reads are
-/// counted as *late*.
+/// A write without a reply may take effect at any later time, so it is never superseded. A read may return such a
+/// write even if newer writes were acknowledged after its client had timed out. Such reads are counted as *late*.
 public final class Checker {
 
     /// The result of a check.
     ///
-    /// @param reads reads that were checked
-    /// @param late reads that showed an unanswered write older than acknowledged ones
+    /// @param reads the number of checked reads
+    /// @param late the number of reads that returned a write without a reply that is older than acknowledged writes
     public record Verdict(List<Violation> violations, long reads, long late) {}
 
     private static final long BEFORE_ALL = Long.MIN_VALUE;
@@ -79,7 +78,8 @@ public final class Checker {
         private final List<Event> deletes = new ArrayList<>();
         private final List<Event> acknowledged;
         private final long[] endNanos;
-        /// The latest start among the first n acknowledged writes, ordered by end.
+        /// For each n, the latest start time among the first n acknowledged writes, when they are ordered by
+        /// end time.
         private final long[] latestBeginNanos;
 
         private KeyWrites(List<Event> events) {
@@ -93,7 +93,7 @@ public final class Checker {
                     byValue.put(write.value(), write);
                 }
             }
-            // Writes without an answer come last, since any read after their start may show them.
+            // Writes without a reply come last, because any read after their start may return them.
             deletes.sort(Comparator.comparing(Event::isAcknowledged).reversed().thenComparingLong(Event::endNanos));
             acknowledged = possible.stream()
                     .filter(Event::isAcknowledged)
@@ -112,8 +112,8 @@ public final class Checker {
             return byValue.get(value);
         }
 
-        /// The latest start among the acknowledged writes that were answered before the read began. Writes
-        /// answered before that moment are superseded.
+        /// Returns the latest start time among the writes that were acknowledged before the read began. Writes
+        /// that were acknowledged before that time are superseded.
         private long barrierNanos(long readBeginNanos) {
             int answered = answeredBefore(readBeginNanos);
             return answered == 0 ? BEFORE_ALL : latestBeginNanos[answered - 1];
@@ -140,7 +140,7 @@ public final class Checker {
             return false;
         }
 
-        /// Whether `write` had been deleted or replaced by another value for `read`.
+        /// Returns the kind of violation: whether `write` had been deleted or overwritten before `read`.
         private Violation.Promise reason(Event write, Event read) {
             boolean deleted = deletes.stream()
                     .anyMatch(delete -> delete.isAcknowledged()

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Histories of one key that the checker must reject, and others that it must accept. Times are small numbers.
+/// Tests [Checker] with histories of one key that it must reject or accept. Times are small numbers.
 final class CheckerTest {
 
     private final List<Event> history = new ArrayList<>();

@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// One client's connection to one node. It carries out operations and records their results. For one thread.
+/// One client's connection to one node. It executes operations and returns their results as [Event]s. Not
+/// thread-safe.
 public final class Dialogue implements AutoCloseable {
 
     private final Caller caller;
@@ -15,16 +16,16 @@ public final class Dialogue implements AutoCloseable {
     private final Values values;
     private final Map<String, Integer> errors = new TreeMap<>();
 
-    /// Connects when the first operation is carried out.
+    /// Creates the client. It connects when the first operation is executed.
     public Dialogue(Caller caller, int node, Values values) {
         this.caller = caller;
         this.node = node;
         this.values = values;
     }
 
-    /// Carries out one operation. It connects first if there is no connection.
+    /// Executes one operation, and connects first if there is no connection.
     ///
-    /// @param value for a SET
+    /// @param value the value to write, if the operation is a SET
     public Event perform(Event.Kind kind, int key, long value) {
         long beginNanos = System.nanoTime();
         if (!caller.connect()) {
@@ -45,7 +46,7 @@ public final class Dialogue implements AutoCloseable {
         return new Event(kind, key, seen, beginNanos, System.nanoTime(), outcome, node);
     }
 
-    /// How often each error occurred, by its first word.
+    /// Returns how often each error code occurred.
     Map<String, Integer> errors() {
         return errors;
     }

@@ -1,15 +1,15 @@
 package io.murmur.load.history;
 
-/// One operation as its client saw it.
+/// One operation, as its client saw it.
 ///
 /// @param key the number of the key
-/// @param value written or read; [#NOTHING] for a delete and for a read without a value
-/// @param beginNanos before the request was sent
-/// @param endNanos after the answer, or when the client gave up
-/// @param node that the request was sent to
+/// @param value the value that was written or read; [#NOTHING] for a delete, and for a read that found no value
+/// @param beginNanos the time before the request was sent
+/// @param endNanos the time after the reply, or when the client stopped waiting
+/// @param node the node that the request was sent to
 public record Event(Kind kind, int key, long value, long beginNanos, long endNanos, Outcome outcome, int node) {
 
-    /// No value. Values written are positive.
+    /// Stands for no value. Written values are positive.
     public static final long NOTHING = 0;
 
     /// A value that no client of this run has written.
@@ -22,11 +22,11 @@ public record Event(Kind kind, int key, long value, long beginNanos, long endNan
     }
 
     public enum Outcome {
-        /// Answered OK.
+        /// The node replied with success.
         ACKNOWLEDGED,
-        /// The result is unknown: it may have taken effect, or may do so later.
+        /// The outcome is unknown. The operation may have taken effect, or may do so later.
         UNKNOWN,
-        /// It was certainly not carried out.
+        /// The operation was certainly not executed.
         REFUSED
     }
 

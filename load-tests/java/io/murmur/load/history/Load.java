@@ -2,22 +2,22 @@ package io.murmur.load.history;
 
 import io.murmur.load.target.Fleet;
 
-/// The load of the clients.
+/// The parameters of the clients' load.
 ///
-/// @param prefix of all keys
-/// @param keys in addition to the one that is used most
-/// @param valueBytes size of a value
-/// @param workersPerNode clients of each node
-/// @param thinkMicros pause of a client between operations
-/// @param timeoutMillis limit of one operation
+/// @param prefix the prefix of all keys
+/// @param keys the number of keys, not counting the one hot key
+/// @param valueBytes the size of a value
+/// @param workersPerNode the number of clients of each node
+/// @param thinkMicros a client's pause between operations
+/// @param timeoutMillis the timeout of one operation
 public record Load(String prefix, int keys, int valueBytes, int workersPerNode, int thinkMicros, int timeoutMillis) {
 
-    /// The same load with another key prefix.
+    /// Returns the same load with another key prefix.
     public Load withPrefix(String other) {
         return new Load(other, keys, valueBytes, workersPerNode, thinkMicros, timeoutMillis);
     }
 
-    /// A client of one node.
+    /// Creates a client of one node.
     public Dialogue dialogue(Fleet fleet, int node) {
         return new Dialogue(fleet.caller(node, timeoutMillis), node, new Values(prefix, valueBytes));
     }

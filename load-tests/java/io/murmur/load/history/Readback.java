@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/// Reads all keys of a load through several nodes at once, and repeats reads that are not answered.
+/// Reads all keys of a load through several nodes at once, and retries reads that fail.
 public final class Readback {
 
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -18,7 +18,7 @@ public final class Readback {
     private final Load load;
     private final long patienceMillis;
 
-    /// @param patienceMillis time limit for all reads through one node together
+    /// @param patienceMillis the total timeout for all reads through one node
     public Readback(Fleet fleet, Load load, long patienceMillis) {
         this.fleet = fleet;
         this.load = load;
@@ -27,14 +27,14 @@ public final class Readback {
 
     /// Reads every key through each of the nodes.
     ///
-    /// @return the reads that were answered
+    /// @return the reads that succeeded
     public List<Event> through(List<Integer> nodes) {
         List<Event> pass = Collections.synchronizedList(new ArrayList<>());
         nodes.parallelStream().forEach(node -> readThrough(node, pass));
         return List.copyOf(pass);
     }
 
-    /// How many reads of a pass were not answered in time.
+    /// Returns how many reads of a pass did not succeed in time.
     public long missing(List<Integer> nodes, List<Event> pass) {
         return (long) nodes.size() * (load.keys() + 1) - pass.size();
     }
@@ -55,8 +55,8 @@ public final class Readback {
         }
     }
 
-    /// A sentence for each read of a pass that differs from another read of its key. After everything has been
-    /// read and repaired once, there must be none.
+    /// Returns a message for each read of a pass that differs from another read of the same key. There must be none
+    /// after every key has been read and repaired once.
     public static List<String> disagreements(List<Event> pass) {
         Map<Integer, Event> first = new HashMap<>();
         List<String> found = new ArrayList<>();

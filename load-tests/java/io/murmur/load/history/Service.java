@@ -2,19 +2,20 @@ package io.murmur.load.history;
 
 import java.util.List;
 
-/// The time during one outage in which clients of the running nodes had no write acknowledged.
+/// One outage, during which some nodes were down. Computes how long clients of the other nodes had no write
+/// acknowledged.
 ///
 /// @param killed the nodes that were down
-/// @param fromNanos when they were killed
-/// @param untilNanos when they served again, or the load ended
+/// @param fromNanos when these nodes were killed
+/// @param untilNanos when these nodes served again, or when the load ended
 public record Service(String name, List<Integer> killed, long fromNanos, long untilNanos) {
 
-    /// Whether clients of `node` had any write acknowledged during the outage.
+    /// Returns whether any write through `node` was acknowledged during the outage.
     public boolean wasServed(int node, List<Event> history) {
         return longestGapNanos(node, history) < untilNanos - fromNanos;
     }
 
-    /// The longest time without an acknowledged write through `node`, in nanoseconds, counted from the kill.
+    /// Returns the longest time since the kill without an acknowledged write through `node`, in nanoseconds.
     public long longestGapNanos(int node, List<Event> history) {
         long[] ends = history.stream()
                 .filter(event -> event.isWrite() && event.isAcknowledged() && event.node() == node)

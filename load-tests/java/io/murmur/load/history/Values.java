@@ -2,10 +2,10 @@ package io.murmur.load.history;
 
 import org.jspecify.annotations.Nullable;
 
-/// Keys and values as the store receives them. A value starts with its number, followed by padding.
+/// Converts key and value numbers to the strings that the store receives. A value consists of its number and padding.
 ///
-/// @param prefix of the keys
-/// @param bytes of a value
+/// @param prefix the prefix of the keys
+/// @param bytes the size of a value
 public record Values(String prefix, int bytes) {
 
     private static final char END = '.';
@@ -19,7 +19,7 @@ public record Values(String prefix, int bytes) {
         return start + "x".repeat(Math.max(0, bytes - start.length()));
     }
 
-    /// The number in a value that was read.
+    /// Returns the number in a value that was read.
     public static long number(@Nullable String text) {
         if (text == null) {
             return Event.NOTHING;

@@ -2,7 +2,7 @@ package io.murmur.load.history;
 
 import java.util.Locale;
 
-/// A broken guarantee, and the read that shows it.
+/// A violated guarantee, and the read that shows the violation.
 public record Violation(Promise promise, Event read) {
 
     public enum Promise {

@@ -12,10 +12,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/// Clients that write, overwrite, delete and read until they are stopped. Each uses one node.
+/// Clients that write, overwrite, delete and read until they are stopped. Each client uses one node.
 ///
-/// A fifth of the operations use key 0. Every value is written only once in a run. Read the history after
-/// [#stop].
+/// A fifth of the operations use key 0. Each value is written only once in a run. [#stop] returns the history.
 public final class Workers implements AutoCloseable {
 
     private static final int HOT_PERCENT = 20;
@@ -37,9 +36,9 @@ public final class Workers implements AutoCloseable {
         this(fleet, load, new AtomicLong());
     }
 
-    /// Creates clients that go on with the keys of earlier ones.
+    /// Creates clients that continue with the keys of earlier clients.
     ///
-    /// @param values the last value that was written to them
+    /// @param values the last value number that the earlier clients wrote
     public Workers(Fleet fleet, Load load, AtomicLong values) {
         this.fleet = fleet;
         this.load = load;
@@ -86,7 +85,7 @@ public final class Workers implements AutoCloseable {
         return dialogue.perform(Event.Kind.SET, key, values.incrementAndGet());
     }
 
-    /// How often each error occurred, by its first word. Complete after [#stop].
+    /// Returns how often each error code occurred. The counts are complete after [#stop].
     public Map<String, Integer> errors() {
         return errors;
     }

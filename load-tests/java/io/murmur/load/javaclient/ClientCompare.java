@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The benchmark of Murmur's Java client beside Lettuce.
+/// The command `load-tests/run client-compare`, which compares Murmur's Java client with Lettuce.
 @Command(
         name = "load-tests/run client-compare",
         mixinStandardHelpOptions = true,
@@ -64,7 +64,7 @@ public final class ClientCompare implements Callable<Integer> {
         this.hasNetworks = hasNetworks;
     }
 
-    /// Runs the command in an [Enclosure] if there can be one.
+    /// Runs the command, in an [Enclosure] of private Linux namespaces if the machine allows it.
     public static void main(String[] arguments) throws IOException {
         String obstacle = Enclosure.obstacle();
         if (!obstacle.isEmpty()) {

@@ -18,7 +18,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The drill that counts increments through both clients while nodes fail and move.
+/// The command `load-tests/run client-faults`. It counts increments through Murmur's Java client and through Lettuce
+/// while nodes fail, join and leave.
 @Command(
         name = "load-tests/run client-faults",
         mixinStandardHelpOptions = true,
@@ -54,7 +55,7 @@ public final class ClientFaults implements Callable<Integer> {
     @Mixin
     private DrillOptions options = new DrillOptions("target/load-data", "load-tests/results/client-faults.txt");
 
-    /// Something that happens to the cluster.
+    /// A fault or a membership change.
     private interface Event {
         void run() throws IOException;
     }
@@ -63,7 +64,7 @@ public final class ClientFaults implements Callable<Integer> {
         this.hasNetworks = hasNetworks;
     }
 
-    /// Runs the command in an [Enclosure] if there can be one.
+    /// Runs the command, in an [Enclosure] of private Linux namespaces if the machine allows it.
     public static void main(String[] arguments) throws IOException {
         String obstacle = Enclosure.obstacle();
         if (!obstacle.isEmpty()) {
@@ -132,7 +133,7 @@ public final class ClientFaults implements Callable<Integer> {
         }
     }
 
-    /// One node is affected at a time, so a majority is always reachable.
+    /// Injects the faults. Only one node is affected at a time, so a majority is always reachable.
     private void applyFaults(Cluster cluster, long millis) throws IOException {
         during("leader killed", () -> cluster.hit(Hit.KILLED, cluster.leader(), millis));
         during("leader paused", () -> cluster.hit(Hit.PAUSED, cluster.leader(), millis));

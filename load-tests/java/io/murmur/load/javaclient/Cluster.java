@@ -19,7 +19,8 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Three nodes and a spare, with the faults and plans that both commands apply to them. For one thread.
+/// Three nodes and a spare, with the faults and membership changes that the commands of this package apply. Not
+/// thread-safe.
 final class Cluster implements AutoCloseable {
 
     private static final List<Integer> FOUNDERS = List.of(0, 1, 2);
@@ -34,12 +35,12 @@ final class Cluster implements AutoCloseable {
     private final HittableNodes nodes;
     private final List<Integer> members = new ArrayList<>();
 
-    /// Does not start the nodes.
+    /// Prepares the nodes without starting them.
     ///
     /// @param hasNetworks whether this process is in an enclosure, where the network can be partitioned
-    /// @param environment for the start script
+    /// @param environment the environment variables for the start script
     Cluster(boolean hasNetworks, Path program, Path data, Map<String, String> environment) throws IOException {
-        // The start script builds what it starts, and the nodes should not wait for that.
+        // Let the start script build the program first, so that the nodes do not wait for the build.
         Commands.succeed(List.of(program.toString(), "--version"));
         network = hasNetworks ? Network.build(SPARE + 1, TCP_RETRIES) : null;
         fleet = new MurmurFleet(
@@ -69,12 +70,12 @@ final class Cluster implements AutoCloseable {
         return members.stream().map(fleet::address).toList();
     }
 
-    /// The address of a member other than this one.
+    /// Returns the address of a member other than `node`.
     InetSocketAddress addressBeside(int node) {
         return fleet.address(after(node));
     }
 
-    /// The leader of the default namespace.
+    /// Returns the leader of the default namespace.
     int leader() throws IOException {
         return Leader.of(fleet);
     }

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// The commands that are compared, through either client library. Thread-safe.
+/// A common interface to both client libraries, with the commands that are compared. Thread-safe.
 sealed interface Driver extends AutoCloseable {
 
     String name();

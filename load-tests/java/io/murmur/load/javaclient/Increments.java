@@ -23,7 +23,7 @@ final class Increments {
     private static final int READ_BATCH = 100;
     private static final int READ_TIMEOUT_MILLIS = 30_000;
 
-    /// After a stall, the threads make up for at most this time.
+    /// The longest stall for which the threads catch up on missed increments.
     private static final long BACKLOG_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
     private final Driver driver;
@@ -39,7 +39,7 @@ final class Increments {
 
     /// Starts the threads.
     ///
-    /// @param stage names the current fault, for the report of errors
+    /// @param stage returns the name of the current fault, for the error report
     Increments(Driver driver, Namespace namespace, int perSecond, Supplier<String> stage) {
         this.driver = driver;
         this.namespace = namespace;
@@ -96,20 +96,20 @@ final class Increments {
         return longestNanos.get() / 1e9;
     }
 
-    /// One line for each stage with errors.
+    /// Returns one line for each stage that had errors.
     List<String> errors() {
         return errors.entrySet().stream()
                 .map(entry -> entry.getKey() + ": " + entry.getValue() + ", such as: " + examples.get(entry.getKey()))
                 .toList();
     }
 
-    /// Returns when all calls have ended.
+    /// Stops the threads, and waits until all calls have ended.
     void stop() {
         isStopped = true;
         threads.join();
     }
 
-    /// Reads the counters without either library.
+    /// Reads the counters without either library, and compares them with the ledger.
     Ledger.Verdict judge(InetSocketAddress node) throws IOException {
         long[] values = new long[ledger.counters()];
         try (RespClient client = new RespClient(node, READ_TIMEOUT_MILLIS)) {

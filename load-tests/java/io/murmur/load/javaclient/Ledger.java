@@ -4,30 +4,32 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// Records what a client was told about each increment, and compares that with the counters. Thread-safe.
+/// Records the outcome that a client reported for each increment, and compares the outcomes with the counters.
+/// Thread-safe.
 ///
-/// Each increment adds 1 to an octal digit of its own, in a counter that it shares with 19 others. The final value
-/// therefore shows how often each one was applied, and a lost increment cannot hide a duplicate.
+/// Each increment adds 1 to its own octal digit, in a counter that it shares with 19 other increments. The final
+/// value therefore shows how often each increment was applied, and a lost increment cannot hide a duplicate.
 final class Ledger {
 
     private static final int DIGIT_BITS = 3;
     private static final int DIGITS = 20;
 
-    /// So many counters are in use at a time. They are few, so that concurrent increments meet.
+    /// The number of counters in use at a time. It is small, so that concurrent increments often hit the same
+    /// counter.
     private static final int COUNTERS_AT_ONCE = 8;
 
-    /// What the client has reported.
+    /// The outcome that the client reported for an increment.
     enum Told {
         ACKNOWLEDGED,
         NOT_EXECUTED,
         UNKNOWN
     }
 
-    /// Numbers of increments.
+    /// The number of increments in each category.
     ///
-    /// @param twice applied more than once, whatever the client reported
-    /// @param lost acknowledged, but not applied
-    /// @param phantom applied, but reported as not executed or never sent
+    /// @param twice the increments that were applied more than once, whatever the client reported
+    /// @param lost the increments that were acknowledged, but not applied
+    /// @param phantom the increments that were applied, but were reported as not executed or were never sent
     record Verdict(int acknowledged, int notExecuted, int unknown, int twice, int lost, int phantom) {
 
         boolean isExact() {
@@ -63,7 +65,7 @@ final class Ledger {
         return 1L << (DIGIT_BITS * (increment / COUNTERS_AT_ONCE % DIGITS));
     }
 
-    /// How many counters [#judge] needs.
+    /// Returns the number of counters that [#judge] needs.
     int counters() {
         return Math.ceilDiv(size(), COUNTERS_AT_ONCE * DIGITS) * COUNTERS_AT_ONCE;
     }

@@ -7,7 +7,7 @@ import io.murmur.load.javaclient.Ledger.Verdict;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/// Gives the ledger counters that it must accept or reject.
+/// Tests [Ledger] with counter values that it must accept or reject.
 final class LedgerTest {
 
     private final Ledger ledger = new Ledger();

@@ -35,7 +35,8 @@ final class Staleness {
     private static final long POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
     private static final long GIVE_UP_NANOS = TimeUnit.SECONDS.toNanos(20);
 
-    /// Shorter than a fault, so a cache that stays stale until the fault ends fails the check.
+    /// The limit for staleness. It is shorter than a fault, so a cache that stays stale until the fault ends fails
+    /// the check.
     private static final long STALE_MILLIS_MAX = 3_000;
 
     private record Sample(Namespace namespace, long staleNanos) {}

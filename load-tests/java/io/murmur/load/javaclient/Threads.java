@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 /// Platform threads that run the same task.
 record Threads(List<CompletableFuture<Void>> ends) {
 
-    /// @param task gets the number of its thread
+    /// @param task receives the number of its thread
     static Threads start(int count, IntConsumer task) {
         return new Threads(IntStream.range(0, count)
                 .mapToObj(number -> CompletableFuture.runAsync(
@@ -16,7 +16,7 @@ record Threads(List<CompletableFuture<Void>> ends) {
                 .toList());
     }
 
-    /// Waits for all of them, and throws if one has failed.
+    /// Waits for all threads, and throws if one has failed.
     void join() {
         ends.forEach(CompletableFuture::join);
     }

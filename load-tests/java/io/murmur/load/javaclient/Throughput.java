@@ -34,12 +34,12 @@ final class Throughput {
     private static final double CACHED_RATIO_MIN = 20;
     private static final String VALUE = "v".repeat(100);
 
-    /// What the near cache counts for one key with its value, roughly.
+    /// The approximate size of one key with its value, as the near cache counts it.
     private static final long ENTRY_BYTES = 600;
 
     /// The size of a run.
     ///
-    /// @param warmUps rounds before those that are measured
+    /// @param warmUps the number of rounds before the measured ones
     record Plan(int keys, int warmUps, int rounds, long turnMillis) {
         Plan {
             if (keys < 10 || rounds < 1 || turnMillis < 1) {

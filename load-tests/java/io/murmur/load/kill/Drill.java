@@ -16,12 +16,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/// The sequence of the kill test. Under load, each node is killed in turn, then all at once, then one for a
-/// longer time. Then, without load, every key is read through every node, with every pair of nodes running
-/// alone, and through every node again.
+/// Runs the steps of the kill test.
 ///
-/// The node that was down longest restarts after the load, and reads follow at once. In the first pair it runs
-/// with only one other node, so it must get the writes that it missed from that one.
+/// Under load, the drill kills each node in turn, then all nodes at once, and then one node for a longer time.
+/// Without load, it then reads every key three ways: through every node, with each pair of nodes running alone, and
+/// through every node again.
+///
+/// The node that was down longest restarts after the load has ended, and the reads follow immediately. In the first
+/// pair, this node runs with only one other node, and must get its missed writes from that node.
 final class Drill {
 
     private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -42,7 +44,7 @@ final class Drill {
         this.progress = progress;
     }
 
-    /// Runs the whole test. At the end all nodes run.
+    /// Runs the whole test. All nodes are running afterwards.
     ///
     /// @throws IOException if a node does not start or does not serve
     Findings run() throws IOException {
@@ -70,14 +72,14 @@ final class Drill {
         progress.accept("load stopped after " + history.size() + " operations; reading");
         readInPairs(all);
         readEverything(all, "all nodes");
-        // By now every key has been read and repaired, so all nodes must show the same.
+        // Every key has been read and repaired at this point, so all nodes must return the same values.
         faults.addAll(Readback.disagreements(readEverything(all, "all nodes again")));
         return Findings.of(plan, fleet.size(), new Findings.Evidence(history, reads, outages, faults));
     }
 
-    /// Kills nodes while the others go on for some time.
+    /// Kills nodes, and lets the others run for `millis`.
     ///
-    /// @return when they were killed
+    /// @return the time of the kill
     private long kill(String name, List<Integer> nodes, long millis) {
         long fromNanos = System.nanoTime();
         nodes.parallelStream().forEach(fleet::kill);

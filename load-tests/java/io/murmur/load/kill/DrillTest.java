@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Runs the whole kill test against a store in memory. It must detect each [Lie], and report no fault of a
-/// correct store.
+/// Runs the whole kill test against a fake in-memory store. The test must detect each deliberate bug ([Lie]), and
+/// must pass a correct store.
 @Timeout(60)
 final class DrillTest {
 

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The results of a kill test, and whether all guarantees were kept.
+/// The results of a kill test.
 ///
-/// @param faults wrong results other than violations in the history, a sentence each
+/// @param faults one message for each failed check, other than the violations in the history
 record Findings(List<String> counts, Checker.Verdict verdict, List<String> faults) {
 
     private static final int SHOWN_MAX = 20;
@@ -52,7 +52,7 @@ record Findings(List<String> counts, Checker.Verdict verdict, List<String> fault
         return new Findings(counts, verdict, faults);
     }
 
-    /// A sentence for each node that was up, and whether its clients waited too long.
+    /// Returns a report line for each node that was up, mapped to whether its clients waited too long.
     private static Map<String, Boolean> judge(Service outage, int nodes, List<Event> history, long gapMillis) {
         Map<String, Boolean> gaps = new LinkedHashMap<>();
         for (int node = 0; node < nodes; node++) {
@@ -70,8 +70,8 @@ record Findings(List<String> counts, Checker.Verdict verdict, List<String> fault
         return gaps;
     }
 
-    /// The nodes without service although a majority was up. These must serve before the killed nodes return,
-    /// whatever the time limit.
+    /// Describes the nodes that served no write although a majority was up. Such nodes must serve before the killed
+    /// nodes return, regardless of the time limit.
     private static List<String> unserved(Service outage, int nodes, List<Event> history) {
         return IntStream.range(0, nodes)
                 .filter(node -> !outage.killed().contains(node) && !outage.wasServed(node, history))
@@ -79,7 +79,7 @@ record Findings(List<String> counts, Checker.Verdict verdict, List<String> fault
                 .toList();
     }
 
-    /// The report, line by line.
+    /// Returns the lines of the report.
     List<String> lines() {
         List<String> lines = new ArrayList<>(counts);
         faults.stream().limit(SHOWN_MAX).forEach(fault -> lines.add("BROKEN: " + fault));

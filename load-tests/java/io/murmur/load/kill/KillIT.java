@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// A short kill test of the packaged program. `load-tests/run kill-test` is the long one, which also limits the
+/// A short kill test of the packaged program. The long version is `load-tests/run kill-test`, which also limits the
 /// time without service.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
@@ -26,9 +26,9 @@ final class KillIT {
     private static final Plan SHORT =
             new Plan(new Load("kill:", 200, 100, 2, 2_000, 5_000), 1_500, 2_500, 5_000, 60_000, 30_000);
 
-    /// Pekko's compression tables would be sent a minute after a start. The test makes that happen before a
-    /// node is killed, and again after its return. With compression on, all messages to the new process are
-    /// lost from then on, and this test fails.
+    /// Settings that make Pekko send its compression tables early, instead of a minute after the start. The tables
+    /// are then sent before a node is killed, and again after its restart. If compression were enabled, all later
+    /// messages to the new process would be lost, and this test would fail.
     private static final String EARLY_COMPRESSION = """
         pekko.remote.artery.advanced.compression {
           actor-refs { advertisement-interval = 500 ms }

@@ -1,9 +1,9 @@
-/// Checks the guarantees for clients while nodes are killed: no acknowledged write is lost, no deleted or
-/// superseded value comes back, and service resumes soon (guarantees: durability, quorum reads, superseding
-/// writes, deletes stay deleted, availability).
+/// Checks the guarantees for clients while nodes are killed (`load-tests/run kill-test`). No acknowledged write may
+/// be lost, no deleted or superseded value may come back, and service must resume soon. This covers the guarantees of
+/// durability, quorum reads, superseding writes, deletes that stay deleted, and availability.
 ///
-/// [Drill] kills and starts nodes under load. Afterwards it reads every key, also with each pair of nodes
-/// running alone. Entry: [KillTest].
+/// Start reading at [KillTest]. [Drill] kills and restarts nodes under load. Afterwards it reads every key, also with
+/// each pair of nodes running alone.
 @NullMarked
 package io.murmur.load.kill;
 

@@ -33,7 +33,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The command line and the course of the test with data that is larger than the caches.
+/// The command `load-tests/run large-data`, which measures stores whose data is larger than their caches.
 @Command(
         name = "load-tests/run large-data",
         mixinStandardHelpOptions = true,

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// Formats and judges the results of [LargeData].
+/// Formats the results of [LargeData], and checks them against the limits.
 final class LargeReport {
 
     private static final long MEMORY_MIB_LIMIT = 512;
@@ -20,9 +20,9 @@ final class LargeReport {
         lines.add(line);
     }
 
-    /// Adds a table of the rounds. A failed request is a fault.
+    /// Adds a table of the rounds. A failed request fails the benchmark.
     ///
-    /// @param stores Murmur, then its peer
+    /// @param stores the names of Murmur and its peer, in that order
     void throughput(Results<Access> results, List<String> stores) {
         add("");
         add("| load | store | op/s | times the peer | p99 ms | CPU us/op | failed |");
@@ -69,9 +69,9 @@ final class LargeReport {
         }
     }
 
-    /// Says whether the kernel could keep all files in memory.
+    /// Adds a line that says whether the files fit into the kernel's page cache.
     ///
-    /// @param readMib what the servers read from the disk during the rounds
+    /// @param readMib the amount that the servers read from disk during the rounds
     void pageCache(long filesMib, long availableMib, long readMib) {
         add(String.format(
                 Locale.ROOT,

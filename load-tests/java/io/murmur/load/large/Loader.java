@@ -31,9 +31,9 @@ final class Loader {
         this.space = space;
     }
 
-    /// Writes the keys of the key space that begin at `from`. A refused command is retried.
+    /// Writes the keys of the key space, starting at `from`. Retries rejected commands.
     ///
-    /// @return a sentence with the rate and the number of retries
+    /// @return a report line with the rate and the number of retries
     String load(long from, Consumer<String> progress) throws IOException {
         long startNanos = System.nanoTime();
         try (RespClient client = new RespClient(target.primary(), TIMEOUT_MILLIS)) {

@@ -3,7 +3,7 @@ package io.murmur.load.large;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
-/// Draws keys so that the key of rank r has a probability proportional to 1 / r^0.99. For one thread.
+/// Draws keys so that the key of rank r has a probability proportional to 1 / r^0.99. Not thread-safe.
 ///
 /// Source: Gray et al., "Quickly Generating Billion-Record Synthetic Databases", SIGMOD 1994, section 3.2.
 public final class Zipf {

@@ -1,6 +1,7 @@
-/// Data that is much larger than the caches: throughput beside another store, and the memory of each node.
+/// Measures throughput and memory with data that is much larger than the caches, beside another store
+/// (`load-tests/run large-data`).
 ///
-/// The stores are measured once with a tenth of the keys and once with all of them. Entry: [LargeData].
+/// The stores are measured once with a tenth of the keys, and once with all keys. Start reading at [LargeData].
 @NullMarked
 package io.murmur.load.large;
 

@@ -2,11 +2,11 @@ package io.murmur.load.meter;
 
 import java.io.IOException;
 
-/// The work of all nodes of a cluster since they started. Figures that a store does not report are NaN.
+/// The work that all nodes of a cluster have done since they started. A figure that a store does not report is NaN.
 ///
-/// @param syncs that writes wait for before they are acknowledged
-/// @param frames sent to other nodes
-/// @param bytes sent to other nodes
+/// @param syncs the number of disk syncs that writes waited for before they were acknowledged
+/// @param frames the number of frames sent to other nodes
+/// @param bytes the number of bytes sent to other nodes
 public record ClusterEffort(double syncs, double frames, double bytes) {
 
     public static final ClusterEffort UNKNOWN = new ClusterEffort(Double.NaN, Double.NaN, Double.NaN);
@@ -21,7 +21,7 @@ public record ClusterEffort(double syncs, double frames, double bytes) {
         return new ClusterEffort(syncs + other.syncs, frames + other.frames, bytes + other.bytes);
     }
 
-    /// The work since `earlier`.
+    /// Returns the work done since the reading `earlier`.
     public ClusterEffort since(ClusterEffort earlier) {
         return new ClusterEffort(syncs - earlier.syncs, frames - earlier.frames, bytes - earlier.bytes);
     }

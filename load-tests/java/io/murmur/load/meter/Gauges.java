@@ -11,16 +11,16 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.TreeMap;
 
-/// The metrics that a node shows at `/metrics` at one moment.
+/// A snapshot of the metrics that a node serves at `/metrics`.
 ///
-/// @param values by name and tags, in the format of that page
+/// @param values the value of each series, by its name and labels in Prometheus format
 public record Gauges(Map<String, Double> values) {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
     /// Reads the metrics of a node.
     ///
-    /// @param server such as `127.0.0.1:7380`
+    /// @param server the node's HTTP address, such as `127.0.0.1:7380`
     public static Gauges of(String server) throws IOException {
         try (HttpClient client = HttpClient.newHttpClient()) {
             HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + server + "/metrics"))
@@ -45,9 +45,10 @@ public record Gauges(Map<String, Double> values) {
         return new Gauges(values);
     }
 
-    /// The sum of all series of one metric.
+    /// Returns the sum of all series of one metric.
     ///
-    /// @throws NoSuchElementException if there is none, since the caller may be waiting for 0
+    /// @throws NoSuchElementException if there is no such metric. Returning 0 would mislead a caller that waits for
+    ///     0
     public long sum(String metric) {
         List<Double> series = values.entrySet().stream()
                 .filter(entry -> entry.getKey().equals(metric) || entry.getKey().startsWith(metric + "{"))
@@ -59,14 +60,15 @@ public record Gauges(Map<String, Double> values) {
         return (long) series.stream().mapToDouble(Double::doubleValue).sum();
     }
 
-    /// As [#sum(String)], but NaN if there is no such metric, for other versions of Murmur.
+    /// Works like [#sum(String)], but returns NaN if the metric is missing, as it may be in other versions of
+    /// Murmur.
     public double sumIfTold(String metric) {
         return values.keySet().stream().anyMatch(name -> name.equals(metric) || name.startsWith(metric + "{"))
                 ? sum(metric)
                 : Double.NaN;
     }
 
-    /// The series of one metric whose tags contain `tag`.
+    /// Returns the sum of the series of one metric whose labels contain `tag`.
     public long sum(String metric, String tag) {
         return (long) values.entrySet().stream()
                 .filter(entry -> entry.getKey().startsWith(metric + "{")

@@ -25,7 +25,7 @@ final class GaugesTest {
         assertEquals(25_334, gauges.sum("murmur_keys"));
     }
 
-    /// A test that waits for 0 must not go on because the metric is missing.
+    /// A drill that waits for a metric to reach 0 must not continue just because the metric is missing.
     @Test
     void missingMetricIsNotZero() {
         assertThrows(NoSuchElementException.class, () -> Gauges.parse(PAGE).sum("murmur_key"));

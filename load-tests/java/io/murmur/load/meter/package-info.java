@@ -1,7 +1,5 @@
-/// Reads the counters of servers: the metrics of a node, and the work of a cluster for each operation.
-///
-/// Entry: [ClusterEffort], which each store provides in its own way. [Gauges] reads metrics in the format of
-/// Prometheus.
+/// Reads the counters of servers. [Gauges] reads a node's metrics in Prometheus format. [ClusterEffort] holds the
+/// syncs and the traffic of a cluster, which each store reports in its own way.
 @NullMarked
 package io.murmur.load.meter;
 

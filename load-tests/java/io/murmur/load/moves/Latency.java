@@ -4,12 +4,13 @@ import io.murmur.load.history.Event;
 import java.util.List;
 import java.util.Locale;
 
-/// How long the operations of some time took. Those without an answer count until their client gave up.
+/// The latencies of the operations in a time interval. An operation without a reply counts until its client stopped
+/// waiting.
 record Latency(int operations, double medianMillis, double p99Millis, double longestMillis) {
 
     private static final double NANOS_PER_MILLI = 1e6;
 
-    /// Of the operations that were under way at any moment of that time.
+    /// Computes the latencies of the operations that were in flight at any moment of the interval.
     static Latency of(List<Event> events, long fromNanos, long untilNanos) {
         double[] millis = events.stream()
                 .filter(event -> event.endNanos() >= fromNanos && event.beginNanos() <= untilNanos)
@@ -23,12 +24,12 @@ record Latency(int operations, double medianMillis, double p99Millis, double lon
         return sorted.length == 0 ? Double.NaN : sorted[(int) Math.ceilDiv((long) sorted.length * percent, 100) - 1];
     }
 
-    /// Whether p99 is at most `ratio` times that of `before`; false if either has no operations.
+    /// Returns whether p99 is at most `ratio` times the p99 of `before`. Returns false if either has no operations.
     boolean isWithin(double ratio, Latency before) {
         return p99Millis <= ratio * before.p99Millis;
     }
 
-    /// The figures for a report.
+    /// Formats the figures for a report, compared with `before`.
     String beside(Latency before) {
         return String.format(
                 Locale.ROOT,

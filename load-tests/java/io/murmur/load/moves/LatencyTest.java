@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/// The judgement of latencies must detect clients that are slowed down, or not served at all.
+/// Checks that [Latency] detects clients that are slowed down or not served at all.
 final class LatencyTest {
 
     private static final long MILLI = 1_000_000;
 
-    /// All begin at 0, and take 1 to 200 ms.
+    /// Operations that all begin at time 0, and take 1 to 200 ms.
     private final List<Event> events = LongStream.rangeClosed(1, 200)
             .mapToObj(millis -> new Event(Event.Kind.SET, 1, millis, 0, millis * MILLI, Event.Outcome.ACKNOWLEDGED, 0))
             .toList();

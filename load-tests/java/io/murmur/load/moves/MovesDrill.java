@@ -24,10 +24,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The sequence of changes, all under load: nodes 3 and 4 join nodes 0 to 2; node 5 joins while node 0 leaves, with a
-/// network partition in the middle; nodes 1 and 2 leave; node 4 loses its disk and is replaced.
+/// Runs these membership changes, all under load:
 ///
-/// After each plan all replicas must agree. In the end everything is read through every node.
+/// 1. Nodes 3 and 4 join nodes 0 to 2.
+/// 2. Node 5 joins while node 0 leaves, with a network partition in the middle.
+/// 3. Nodes 1 and 2 leave.
+/// 4. Node 4 loses its disk and is replaced.
+///
+/// All replicas must agree after each plan. At the end, every key is read through every node.
 final class MovesDrill {
 
     static final int NODES = 6;
@@ -42,17 +46,17 @@ final class MovesDrill {
 
     private static final List<Integer> FIRST = List.of(0, 1, 2);
 
-    /// The node at which plans are made. It is the first to join, and stays.
+    /// The node that receives the plan commands. It is the first to join, and never leaves.
     private static final int ASKED = 3;
 
     private static final int REPLACED = 4;
 
-    /// Clients connect in this time, before a stage is measured.
+    /// The time for clients to connect before a stage is measured.
     private static final long SETTLE_MILLIS = 1_000;
 
     private static final long ACTS_NANOS = 500_000_000;
 
-    /// Between two looks at the plan, each of which costs a node some milliseconds.
+    /// The interval for polling the plan. Each poll costs a node a few milliseconds.
     private static final long LOOK_MILLIS = 200;
 
     private static final double NANOS_PER_SECOND = 1e9;
@@ -67,16 +71,16 @@ final class MovesDrill {
     private final List<Traffic> traffics;
     private final List<Integer> members = new ArrayList<>();
     private final Map<String, Latency> before = new LinkedHashMap<>();
-    /// Of the last stage.
+    /// The latencies of the last stage, by namespace.
     private final Map<String, Latency> last = new LinkedHashMap<>();
 
-    /// What happens in a stage.
+    /// The work of a stage.
     private interface Course {
         void run() throws IOException;
     }
 
-    /// @param questions to nodes that were not started
-    /// @param network null if there can be no network partition
+    /// @param questions the access to the nodes, which must not be started yet
+    /// @param network null if this machine cannot partition the network
     MovesDrill(Questions questions, @Nullable Network network, MovesPlan plan, Consumer<String> progress) {
         this.fleet = questions.nodes();
         this.questions = questions;
@@ -88,7 +92,7 @@ final class MovesDrill {
                 .toList();
     }
 
-    /// Runs all stages, or those up to the first that cannot be carried out.
+    /// Runs all stages, and stops at the first one that cannot be completed.
     Findings run() {
         try {
             start(FIRST);
@@ -130,7 +134,8 @@ final class MovesDrill {
         }
     }
 
-    /// The network partition begins when the first move has ended, so that others are at all stages.
+    /// Partitions and heals the network. The partition begins when the first move has ended, so that it hits other
+    /// moves in all their steps.
     private void cutAndHeal(Network cut) throws IOException {
         awaitPlan(
                 "a move ends",
@@ -186,17 +191,18 @@ final class MovesDrill {
         members.addAll(nodes);
     }
 
-    /// Commits the draft under load and waits for the end of the plan. Then it stops the nodes that have left, and
-    /// compares all replicas.
+    /// Commits the draft under load, and waits until the plan has finished. Then stops the nodes that have left,
+    /// and compares all replicas.
     private void carryOut(String name, boolean isJudged, Course meanwhile) throws IOException {
         carryOut(name, isJudged, Objects.requireNonNull(show().draft()), "commit", meanwhile);
     }
 
-    /// @param action what sets the plan going
+    /// @param action the subcommand of `murmur plan` that starts the plan
     private void carryOut(String name, boolean isJudged, PlanDocument.Draft draft, String action, Course meanwhile)
             throws IOException {
         if (isJudged) {
-            // More nodes on the same cores raise p99 by themselves. This tells that from what the moves cost.
+            // More nodes on the same cores already raise p99. This stage separates that effect from the cost of
+            // moves.
             stage(name + ", nothing moves yet", false, () -> Pause.millis(plan.steadyMillis()));
         }
         double seconds = stage(name, isJudged, () -> questions.succeed(ASKED, "plan", action, "--no-watch"), () -> {
@@ -228,15 +234,16 @@ final class MovesDrill {
         findings.say(name + ": members " + members + "; " + questions.awaitAgreement(ASKED));
     }
 
-    /// Lets something happen under load.
+    /// Runs and measures one stage under load.
     ///
-    /// @param isJudged whether its p99 is limited. The first such stage is what the others are compared with
-    /// @return how many seconds it took
+    /// @param isJudged whether the stage's p99 is limited. The first such stage is the baseline for the others
+    /// @return the duration in seconds
     private double stage(String name, boolean isJudged, Course course) throws IOException {
         return stage(name, isJudged, () -> {}, course);
     }
 
-    /// @param command of an operator. The start of its JVM is not measured, only its last moment, in which it acts
+    /// @param command an operator's command. Only its last moment is measured, in which it acts, and not the start
+    ///     of its JVM
     private double stage(String name, boolean isJudged, Course command, Course course) throws IOException {
         progress.accept(name);
         traffics.forEach(traffic -> traffic.start(clients()));
@@ -283,7 +290,8 @@ final class MovesDrill {
         }
     }
 
-    /// Always as many clients, spread over the members. A client whose node is gone goes on with the next one.
+    /// Returns a constant number of clients, spread over the members. A client whose node is gone fails over to the
+    /// next node.
     private Clients clients() {
         List<Integer> homes = IntStream.range(0, NODES)
                 .mapToObj(client -> members.get(client % members.size()))

@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The command line of the drill for changes of membership.
+/// The command `load-tests/run membership-changes`.
 @Command(
         name = "load-tests/run membership-changes",
         mixinStandardHelpOptions = true,
@@ -85,7 +85,7 @@ public final class MovesTest implements Callable<Integer> {
         this.hasNetworks = hasNetworks;
     }
 
-    /// Runs the drill in an [Enclosure] if there can be one.
+    /// Runs the drill, in an [Enclosure] of private Linux namespaces if the machine allows it.
     public static void main(String[] arguments) throws IOException {
         String obstacle = Enclosure.obstacle();
         if (!obstacle.isEmpty()) {
@@ -111,7 +111,7 @@ public final class MovesTest implements Callable<Integer> {
         MovesPlan plan = options.checked(this::plan);
         Path data = options.newFolder();
         List<String> lines = new ArrayList<>(List.of(Machine.description() + "; " + Machine.disk(data)));
-        // The start script builds what it starts, and no node shall wait for that.
+        // Let the start script build the program first, so that the nodes do not wait for the build.
         Commands.succeed(List.of(options.program().toString(), "--version"));
         @Nullable Network network = hasNetworks ? Network.build(MovesDrill.NODES, RETRIES) : null;
         Findings findings;

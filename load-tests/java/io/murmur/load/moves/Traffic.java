@@ -19,10 +19,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
-/// The clients of one namespace, stage after stage: some write, delete and read plain keys, others increment counters.
+/// The clients of one namespace, across all stages. Some clients write, delete and read plain keys, and others
+/// increment counters.
 final class Traffic {
 
-    /// Counters of each stage. There are several, so that some of them lie in partitions that move.
+    /// The number of counters in each stage. There are several, so that some are in partitions that move.
     private static final int COUNTERS = 16;
 
     private static final int OPERATIONS_PER_INCREMENT = 4;
@@ -35,7 +36,7 @@ final class Traffic {
     private final List<Workers> workers = new ArrayList<>();
     private final List<Increments> increments = new ArrayList<>();
 
-    /// @param name the prefix of its keys, which decides their namespace
+    /// @param name the prefix of the keys, which determines their namespace
     Traffic(String name, Load load) {
         this.name = name;
         this.load = load.withPrefix(name + ":");
@@ -72,9 +73,9 @@ final class Traffic {
         increments.getLast().start();
     }
 
-    /// Ends the load of a stage.
+    /// Stops the load of a stage.
     ///
-    /// @return its operations on plain keys
+    /// @return the stage's operations on plain keys
     List<Event> stop() {
         List<Event> events = workers.getLast().stop();
         increments.getLast().close();
@@ -82,14 +83,14 @@ final class Traffic {
         return events;
     }
 
-    /// How often the clients of the stage that has ended got each error, by its first word.
+    /// Returns how often each error code occurred in the last finished stage.
     Map<String, Integer> errors() {
         Map<String, Integer> errors = new TreeMap<>(workers.getLast().errors());
         increments.getLast().errors().forEach((error, count) -> errors.merge(error, count, Integer::sum));
         return errors;
     }
 
-    /// Reads every key and counter through each of the nodes, and judges all that clients were shown.
+    /// Reads every key and counter through each of the nodes, and checks all values that clients have read.
     void judge(Fleet nodes, long patienceMillis, Findings findings) {
         List<Integer> all = IntStream.range(0, nodes.size()).boxed().toList();
         Readback readback = new Readback(nodes, load, patienceMillis);

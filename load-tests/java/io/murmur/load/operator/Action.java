@@ -2,7 +2,7 @@ package io.murmur.load.operator;
 
 import java.util.Locale;
 
-/// What the operator does in one step.
+/// An action that the operator performs in one step of the drill.
 enum Action {
     KILL(false),
     PAUSE(false),
@@ -28,13 +28,14 @@ enum Action {
         this.movesData = movesData;
     }
 
-    /// Whether it takes data away from a disk. Murmur tolerates that only in a cluster that is whole, so there is a
-    /// checkpoint before and after it. Other actions may follow each other without one.
+    /// Returns whether this action removes data from a disk. Murmur tolerates that only in a healthy cluster, so
+    /// the drill runs a checkpoint before and after such an action. Other actions may follow each other without a
+    /// checkpoint.
     boolean movesData() {
         return movesData;
     }
 
-    /// Its name on the command line and in reports.
+    /// Returns the name on the command line and in reports.
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

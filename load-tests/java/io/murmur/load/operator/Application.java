@@ -5,26 +5,27 @@ import java.io.IOException;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// A program whose clients run beside the [Writers], and which checks its own invariant. Thread-safe.
+/// A workload whose clients run beside the [Writers], and which checks its own invariant. Thread-safe.
 interface Application {
 
-    /// How long its clients wait for a reply: longer than `murmur.redis.command-timeout`.
+    /// How long the clients wait for a reply. It is longer than `murmur.redis.command-timeout`.
     int TIMEOUT_MILLIS = 8_000;
 
     String name();
 
-    /// One turn of a client. It does nothing before the first [#check].
+    /// Runs one iteration of a client. Does nothing before the first [#check].
     void operate(Caller caller, RandomGenerator random) throws IOException;
 
-    /// Uses the application once. The first call sets it up. The first call after [#acceptLoss] takes what is left as
-    /// the new baseline, so no client may be active then.
+    /// Uses the application once. The first call sets it up. The first call after [#acceptLoss] takes the remaining
+    /// data as the new baseline, so no client may be active during that call.
     void check(Caller caller) throws IOException;
 
-    /// A majority of the disks has lost data. What depends on that data is not judged until the next [#check].
+    /// Records that a majority of the disks has lost data. Results that depend on this data are not checked until
+    /// the next [#check].
     void acceptLoss();
 
     List<String> violations();
 
-    /// How much was checked, for the report.
+    /// Returns a report line that says how much was checked.
     String summary();
 }

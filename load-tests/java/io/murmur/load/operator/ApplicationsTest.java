@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The checkers of [Bank] and [Locks] notice wrong replies, and excuse only what an accepted loss explains.
+/// Checks that [Bank] and [Locks] detect wrong replies, and tolerate only those that an accepted data loss explains.
 final class ApplicationsTest {
 
     private final Bank bank = new Bank("two-phase");

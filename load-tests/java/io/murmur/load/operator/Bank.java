@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Transfers between accounts in different partitions. Every read of all accounts must show the same total.
+/// An application that transfers amounts between accounts in different partitions. Every read of all accounts must
+/// show the same total.
 final class Bank implements Application {
 
     static final List<String> PROTOCOLS = List.of("three-phase", "two-phase");
@@ -38,7 +39,7 @@ final class Bank implements Application {
                 .toList();
     }
 
-    /// The lines of a node's file that declare the namespaces of all banks.
+    /// Returns the configuration lines that declare the namespaces of all banks.
     static String configuration() {
         return PROTOCOLS.stream()
                 .map(name ->
@@ -98,7 +99,7 @@ final class Bank implements Application {
         settle(readTotal(caller));
     }
 
-    /// Judges a total, or takes it as the baseline if data was lost.
+    /// Checks a total, or takes it as the new baseline if data was lost.
     synchronized void settle(long shown) {
         if (isLost) {
             changedTotals += shown == total ? 0 : 1;

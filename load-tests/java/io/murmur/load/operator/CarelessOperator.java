@@ -31,7 +31,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The command line of the operator drill.
+/// The command `load-tests/run operator`, which makes an operator's mistakes on real nodes and checks the result.
 @Command(
         name = "load-tests/run operator",
         mixinStandardHelpOptions = true,
@@ -50,7 +50,7 @@ public final class CarelessOperator implements Callable<Integer> {
     private static final int DEFAULT_MINUTES = 10;
     private static final String BACKUP_TO = "--backup-to";
 
-    /// Why there can be no network partition; empty if there can.
+    /// The reason why this machine cannot partition the network; empty if it can.
     private final String networkObstacle;
 
     @Option(names = "--seed", description = "Decides the steps (default: a random one).")
@@ -101,7 +101,7 @@ public final class CarelessOperator implements Callable<Integer> {
         this.networkObstacle = networkObstacle;
     }
 
-    /// Runs the drill in an [Enclosure] if there can be one.
+    /// Runs the drill, in an [Enclosure] of private Linux namespaces if possible.
     public static void main(String[] arguments) throws IOException {
         String obstacle = Stream.of(arguments).anyMatch(word -> word.startsWith(BACKUP_TO))
                 ? "separate networks cannot reach the target of " + BACKUP_TO
@@ -138,7 +138,7 @@ public final class CarelessOperator implements Callable<Integer> {
             clock.applyTo(Set.of());
         }
         String settings = Cluster.SETTINGS + (hasTransactions ? Bank.configuration() : "");
-        // The start script may have to build the program first, which must not count against the patience.
+        // The start script may have to build the program first, which must not count against any timeout.
         Commands.succeed(List.of(options.program().toString(), "--version"));
         try (MurmurFleet fleet = new MurmurFleet(
                         clock == null ? site : clock, options.program(), data, environment(data), settings);
@@ -160,7 +160,7 @@ public final class CarelessOperator implements Callable<Integer> {
         return new Questions(fleet, options.program(), List.of(), List.of(), patienceSeconds * 1_000L);
     }
 
-    /// @param skipped gets a line for each action that this machine cannot do
+    /// @param skipped receives a line for each action that this machine does not support
     private List<Action> possibleActions(List<String> skipped) {
         List<Action> possible = new ArrayList<>(actions.isEmpty() ? List.of(Action.values()) : actions);
         if (!networkObstacle.isEmpty() && possible.removeIf(Action.PARTITION::equals)) {

@@ -8,20 +8,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Checkers for what commands and disks show. Each returns a sentence for everything that is wrong.
+/// Checks the output of commands and the contents of disks. Each method returns one message for each problem.
 final class Claims {
 
-    /// Four segments: the one that is written, the one before it, one made ahead, and one kept for reuse.
+    /// The limit for a log, which is four segments: the current one, the previous one, a preallocated one, and one
+    /// kept for reuse.
     static final long LOG_BYTES_MAX = 256L << 20;
 
     private static final int STEWARDS_MIN = 3;
 
     private Claims() {}
 
-    /// Judges the plan of a node after a command has said that the plan is done.
+    /// Checks the plan that a node reports, after a command has said that the plan is finished.
     ///
     /// @param members the names that the operator expects
-    /// @param replicas of each partition
+    /// @param replicas the expected number of replicas of each partition
     static List<String> ofFinishedPlan(PlanDocument plan, List<String> members, int replicas, int partitions) {
         List<String> wrong = new ArrayList<>();
         if (plan.running() != null) {
@@ -47,7 +48,8 @@ final class Claims {
         return wrong;
     }
 
-    /// Judges the logs in a data directory: the replicated one, and that of the leaderless database.
+    /// Checks the sizes of both logs in a data directory: the replicated log, and the log of the leaderless
+    /// database.
     static List<String> ofLogs(Path dataDirectory) throws IOException {
         List<String> wrong = new ArrayList<>();
         for (String folder : List.of("partitions/log", "db")) {
@@ -60,10 +62,11 @@ final class Claims {
         return wrong;
     }
 
-    /// @throws IOException if there is no such folder, so that a new layout does not pass for an empty log
+    /// @throws IOException if the directory does not exist, so that a changed layout is not mistaken for an empty
+    ///     log
     private static long logBytes(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            // The length of a file that was deleted meanwhile is 0.
+            // A file that was deleted in the meantime has the length 0.
             return files.filter(file -> file.toString().endsWith(".log"))
                     .mapToLong(file -> file.toFile().length())
                     .sum();

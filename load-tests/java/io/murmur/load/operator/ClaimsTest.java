@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// States of a cluster that contradict a command, or the bound of the logs.
+/// Tests [Claims] with cluster states that contradict a command or exceed the limit for logs.
 final class ClaimsTest {
 
     private static final List<String> MEMBERS = List.of("a", "b", "c");

@@ -9,12 +9,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A client of one namespace at one node, which notes everything in the [Ledger]. It never retries. For one thread.
+/// A client of one namespace on one node. It records every operation in the [Ledger], and never retries. Not
+/// thread-safe.
 ///
-/// Its methods return the error that they met, or an empty text.
+/// Its methods return the error that occurred, or an empty string on success.
 final class Client implements AutoCloseable {
 
-    /// Longer than `murmur.redis.command-timeout`, so that a node can say what became of a command.
+    /// The client's timeout. It is longer than `murmur.redis.command-timeout`, so that the node can report the
+    /// outcome of a command.
     private static final int TIMEOUT_MILLIS = 8_000;
 
     private static final String NO_CONNECTION = "no connection";
@@ -57,7 +59,7 @@ final class Client implements AutoCloseable {
             return "";
         }
         try {
-            // A replica that has not heard of the field yet answers 0, and promises nothing by that.
+            // A replica that has not received the field yet replies 0, which guarantees nothing.
             boolean isDeleted = "1".equals(caller.call("HDEL", keyOf(write.page()), Integer.toString(write.field())));
             ledger.end(write, isDeleted ? Ledger.Outcome.ACKNOWLEDGED : Ledger.Outcome.UNKNOWN);
             return "";
@@ -66,12 +68,13 @@ final class Client implements AutoCloseable {
         }
     }
 
-    /// Reads a page and lets the ledger judge it.
+    /// Reads a page, and has the ledger check it.
     String read(int page) {
         return read(page, ledger.now());
     }
 
-    /// The same for a copy of the data, which must have the writes that were answered before the time `began`.
+    /// Reads and checks a page in a copy of the data. The copy must have all writes that were acknowledged before
+    /// the time `began`.
     String read(int page, long began) {
         if (!caller.connect()) {
             return NO_CONNECTION;

@@ -21,17 +21,17 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/// The nodes as the operator handles them: processes, files and commands. For the thread of the operator.
+/// The operator's access to the nodes: their processes, files and commands. Used only on the operator's thread.
 ///
-/// Whatever goes wrong is thrown as an [IOException] with a sentence for the report.
+/// Every failure is thrown as an [IOException] with a message for the report.
 final class Cluster {
 
-    /// Three members and a spare machine.
+    /// The number of machines: three members and a spare.
     static final int NODES = 4;
 
     static final int REPLICAS = 3;
     static final int PARTITIONS = 16;
-    /// The node that later ones ask for admission. It never leaves.
+    /// The node that new nodes contact to join. It never leaves.
     static final int FOUNDER = 0;
 
     static final String SETTINGS = "murmur.cluster.partitions = " + PARTITIONS + "\n" + """
@@ -44,12 +44,12 @@ final class Cluster {
 
     private static final long LOOK_MILLIS = 200;
     private static final long RETRY_MILLIS = 2_000;
-    /// The exit code of `timeout` when it has ended its command.
+    /// The exit code of `timeout` when it has stopped its command.
     private static final int TIMED_OUT = 124;
 
-    /// Something that the operator waits for.
+    /// A state that the operator waits for.
     interface Goal {
-        /// Why it is not reached yet; empty when it is.
+        /// Returns the reason why the state is not reached yet, or an empty string if it is.
         String obstacle() throws IOException;
     }
 
@@ -90,7 +90,7 @@ final class Cluster {
         return members.stream().filter(node -> !nodes.contains(node)).toList();
     }
 
-    /// The members in random order.
+    /// Returns the members in random order.
     List<Integer> shuffled(RandomGenerator random) {
         List<Integer> nodes = new ArrayList<>(members);
         Collections.shuffle(nodes, random);
@@ -109,9 +109,9 @@ final class Cluster {
         return nodes.stream().map(MurmurFleet::name).toList();
     }
 
-    /// Writes `murmur.cluster.nodes` into the file of a node.
+    /// Writes `murmur.cluster.nodes` into a node's configuration file.
     ///
-    /// @return the nodes that the file has listed before
+    /// @return the nodes that the file listed before
     List<Integer> list(int node, List<Integer> nodes) throws IOException {
         fleet.list(node, nodes);
         return Objects.requireNonNullElse(listed.put(node, nodes), nodes);
@@ -123,14 +123,14 @@ final class Cluster {
         expectedUp.add(node);
     }
 
-    /// Starts a node whose disk went back without its knowledge. It may stop when it learns of that. Then it is started
-    /// again as its last message advises, until [#trustDisks].
+    /// Starts a node whose disk was rolled back without its knowledge. The node may exit when it detects the
+    /// rollback. Until [#trustDisks] is called, it is then restarted as its last message advises.
     void startOnOldDisk(int node) throws IOException {
         onOldDisk.add(node);
         start(node);
     }
 
-    /// From now on no node has a reason to stop by itself.
+    /// Declares that from here on, a node that exits by itself is a failure.
     void trustDisks() {
         onOldDisk.clear();
     }
@@ -154,14 +154,14 @@ final class Cluster {
         Folders.remove(fleet.dataDirectory(node));
     }
 
-    /// Moves `copy` into the place of the data directory of a node that is down.
+    /// Replaces the data directory of a stopped node with `copy`.
     void putBack(int node, Path copy) throws IOException {
         say("put " + copy.getFileName() + " in place of the disk of " + MurmurFleet.name(node));
         Folders.remove(fleet.dataDirectory(node));
         Files.move(copy, fleet.dataDirectory(node));
     }
 
-    /// A place for a copy of a node's data directory.
+    /// Returns a path for a copy of a node's data directory.
     Path placeFor(String copy, int node) {
         return fleet.dataDirectory(node).resolveSibling(copy + "-of-" + MurmurFleet.name(node));
     }
@@ -172,7 +172,7 @@ final class Cluster {
         }
     }
 
-    /// Waits for a goal. It gives up at once when a ledger has a violation, or a node has ended without reason.
+    /// Waits for a goal. Fails immediately if a ledger has a violation, or if a node has exited unexpectedly.
     void await(String what, Goal goal) throws IOException {
         String[] obstacle = {""};
         try {
@@ -198,7 +198,7 @@ final class Cluster {
         }
     }
 
-    /// Lets time pass, and watches the nodes meanwhile.
+    /// Waits for `millis`, and supervises the nodes during that time.
     void pass(long millis) throws IOException {
         for (long left = millis; left > 0; left -= LOOK_MILLIS) {
             Pause.millis(Math.min(left, LOOK_MILLIS));
@@ -206,7 +206,7 @@ final class Cluster {
         }
     }
 
-    /// @throws IOException if a ledger has a violation, or a node has ended without reason
+    /// @throws IOException if a ledger has a violation, or if a node has exited unexpectedly
     void supervise() throws IOException {
         if (!ledgers.violations().isEmpty()) {
             throw new IOException("a read has contradicted what clients were told");
@@ -241,7 +241,7 @@ final class Cluster {
                 questions.commandUnder(starter(), node, words));
     }
 
-    /// Runs a command until it succeeds. The cluster may refuse it while it has not noticed a change yet.
+    /// Retries a command until it succeeds. The cluster may reject the command until it has noticed a change.
     void insist(int node, String... words) throws IOException {
         await("murmur " + String.join(" ", words) + " succeeds", () -> {
             Commands.Ended ended = command(node, words);
@@ -280,7 +280,7 @@ final class Cluster {
         return ended;
     }
 
-    /// How many commands of `bin/murmur` have run.
+    /// Returns how many `bin/murmur` commands have run.
     int commands() {
         return commands;
     }

@@ -14,14 +14,14 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// The actions in which disks lose data, and the repairs that `src/docs/recovery.md` describes. Each one needs a whole
-/// cluster at its start, and tells the ledgers what may be gone.
+/// The actions in which disks lose data, with the repairs that `src/docs/recovery.md` describes. Each action needs a
+/// healthy cluster at its start, and records in the ledgers which writes may be lost.
 final class DiskLosses {
 
     private static final int WRITES = 10;
-    /// Nodes tell each other how far their disks are four times a second.
+    /// The time for nodes to learn the progress of each other's disks, which they report four times a second.
     private static final long NOTICE_MILLIS = 2_000;
-    /// How long a node that should not serve gets to do so nevertheless.
+    /// How long the drill gives a node that must not serve the chance to serve anyway.
     private static final long TEMPT_MILLIS = 4_000;
     /// The default of `murmur.formation.founder-wait`.
     private static final long FOUNDER_WAIT_MILLIS = 5_000;
@@ -54,12 +54,14 @@ final class DiskLosses {
         wipe(others.get(random.nextInt(others.size())), random);
     }
 
-    /// Wipes the disk of the first node. If the cluster has grown from it, its file lists no other node.
+    /// Wipes the disk of the first node. If the cluster has grown from this node, its configuration lists no other
+    /// node.
     void wipeFounder(RandomGenerator random) throws IOException {
         wipe(Cluster.FOUNDER, random);
     }
 
-    /// Replaces a lost disk. Half of the time a service manager has started the empty node before the operator comes.
+    /// Wipes and replaces a disk. Half of the time, a service manager starts the empty node before the operator
+    /// acts.
     private void wipe(int victim, RandomGenerator random) throws IOException {
         int asked = cluster.membersExcept(List.of(victim)).getFirst();
         inspection.awaitWrites(Kind.all(), WRITES);
@@ -83,15 +85,15 @@ final class DiskLosses {
         plans.watch(asked, Cluster.REPLICAS);
     }
 
-    /// Puts a disk back to a snapshot from while its node ran, and tells nobody. The writes since then were
-    /// acknowledged while a second node was down. Then the third node, which alone still has them, is down
-    /// for a while.
+    /// Silently rolls a disk back to a snapshot that was taken while its node was running. The writes after the
+    /// snapshot were acknowledged while a second node was down. The third node, which has the only remaining copy
+    /// of these writes, is then down for a while.
     void rollBack(RandomGenerator random) throws IOException {
         List<Integer> nodes = cluster.shuffled(random);
         int victim = nodes.get(0);
         int absent = nodes.get(1);
         int witness = nodes.get(2);
-        // Writes without a log would give the old disk away by themselves, so they are mostly left out.
+        // Usually omit namespaces without a log, because their writes alone would reveal the old disk.
         List<Kind> written = random.nextInt(4) == 0 ? Kind.all() : Kind.where(Kind::hasLog);
         writers.use(written);
         cluster.pass(NOTICE_MILLIS);
@@ -106,7 +108,7 @@ final class DiskLosses {
         cluster.putBack(victim, snapshot);
         ledgers.acceptLossOfOneDisk(taken);
         cluster.startOnOldDisk(victim);
-        // Murmur can notice the old disk only while a node that knows better is up.
+        // Murmur can detect the old disk only while a node with newer information is up.
         cluster.await(MurmurFleet.name(victim) + " has heard the others", () -> hasHeard(victim, witness));
         cluster.pass(TEMPT_MILLIS);
 
@@ -125,7 +127,7 @@ final class DiskLosses {
         return isHeard ? "" : "it does not reach " + MurmurFleet.name(other);
     }
 
-    /// Copies all files of one moment, as a snapshot of a volume does.
+    /// Copies all files at one point in time, like a volume snapshot.
     private Path snapshot(int node) throws IOException {
         cluster.say("take a snapshot of the disk of " + MurmurFleet.name(node));
         Path snapshot = cluster.placeFor("snapshot", node);
@@ -188,7 +190,7 @@ final class DiskLosses {
         cluster.start(node, Cluster.ACCEPT_LOSS);
     }
 
-    /// Loses two disks at once, and goes on with `murmur recover`.
+    /// Wipes two disks at once, and repairs the cluster with `murmur recover`.
     void loseMajority(RandomGenerator random) throws IOException {
         List<Integer> victims = cluster.shuffled(random).subList(0, 2);
         inspection.awaitWrites(Kind.all(), WRITES);
@@ -205,7 +207,7 @@ final class DiskLosses {
         // The survivor may have been restored in an earlier step. Its newer data is what the operator wants here.
         recover(cluster.membersExcept(victims), "--keep-newer");
         cluster.awaitReady(victims);
-        // The next deployment brings the old files back.
+        // The next deployment restores the old configuration files.
         for (Map.Entry<Integer, List<Integer>> old : oldLists.entrySet()) {
             cluster.list(old.getKey(), old.getValue());
         }

@@ -15,10 +15,10 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/// What the drill checks between and during its steps. A check that fails throws an [IOException].
+/// The checks that the drill runs between and during its steps. A failed check throws an [IOException].
 final class Inspection {
 
-    /// Of the pages that have not changed, this many are read again at each checkpoint.
+    /// The number of unchanged pages that are read again at each checkpoint.
     private static final int OLD_PAGES = 50;
 
     private static final int LEASE_MILLIS = 500;
@@ -37,12 +37,12 @@ final class Inspection {
         this.writers = writers;
     }
 
-    /// The last checkpoint: all replicas had every write that was answered before it.
+    /// Returns the time of the last checkpoint. All replicas had every write that was acknowledged before it.
     Ledgers.Moment agreed() {
         return agreed;
     }
 
-    /// Waits until the cluster is whole, and reads what has changed and some of the rest through every node.
+    /// Waits until the cluster is healthy. Then reads all changed pages and some unchanged ones through every node.
     void checkpoint(RandomGenerator random) throws IOException {
         cluster.awaitReady(cluster.members());
         awaitService(cluster.members());
@@ -56,7 +56,7 @@ final class Inspection {
         for (int node : cluster.members()) {
             cluster.await(MurmurFleet.name(node) + " says that all members are whole", () -> gapSeenBy(node));
         }
-        // Reads of these may lag, but not after `verify` has said that all replicas are equal.
+        // Reads in these namespaces may be stale, but not after `verify` has found all replicas equal.
         for (Kind kind : Kind.where(kind -> !kind.isSynchronous())) {
             read(kind, pagesToRead(kind, random), cluster.members());
         }
@@ -68,7 +68,7 @@ final class Inspection {
         writers.use(Kind.all());
     }
 
-    /// Reads every page through every node. For the end, after a checkpoint.
+    /// Reads every page through every node. Called at the end of the drill, after a checkpoint.
     void readEverything() throws IOException {
         writers.use(List.of());
         cluster.insist(Cluster.FOUNDER, "verify");
@@ -88,7 +88,7 @@ final class Inspection {
         cluster.supervise();
     }
 
-    /// Ends the two-phase transactions of a node that is gone for good, if they block an application.
+    /// Resolves the two-phase transactions of a permanently lost node, if they block an application.
     void resolveTransactionsOf(int gone) throws IOException {
         for (Application application : ledgers.applications()) {
             cluster.await("no transaction blocks " + application.name(), () -> {
@@ -133,7 +133,7 @@ final class Inspection {
         cluster.supervise();
     }
 
-    /// Reads the latest writes through a node that may refuse to serve, but must not show anything wrong.
+    /// Reads the latest writes through a node that may refuse to serve, but must not return wrong data.
     void readIfServed(int node) throws IOException {
         Kind.where(Kind::isSynchronous).parallelStream().forEach(kind -> readUntilRefused(node, kind));
         cluster.supervise();
@@ -171,7 +171,8 @@ final class Inspection {
         }
     }
 
-    /// Checks a command that has just said that these nodes serve. A few retries are what any client does.
+    /// Checks that these nodes serve, as a command has just reported. Allows a few retries, as any client would
+    /// make.
     void requireService(String command, List<Integer> nodes) throws IOException {
         List<String> wrong = new ArrayList<>();
         for (int node : nodes) {
@@ -209,7 +210,7 @@ final class Inspection {
         }
     }
 
-    /// Waits until a key with a short life has expired in every namespace.
+    /// Waits until a key with a short time to live has expired in every namespace.
     void awaitExpiry(int node) throws IOException {
         Questions questions = cluster.questions();
         for (Kind kind : Kind.all()) {
@@ -225,7 +226,8 @@ final class Inspection {
         }
     }
 
-    /// Waits until no member has more log than it may. It sends no command, which could wake an idle Raft group.
+    /// Waits until the logs of all members are within their limit. Sends no command, because that could wake an
+    /// idle Raft group.
     void awaitBoundedLogs() throws IOException {
         for (int node : cluster.members()) {
             cluster.await(
@@ -234,9 +236,9 @@ final class Inspection {
         }
     }
 
-    /// Counts a check of a command that has ended with exit code 0.
+    /// Counts a check of a command that exited with 0, and throws if the check found problems.
     ///
-    /// @param wrong what contradicts the command
+    /// @param wrong the findings that contradict the command
     void require(String command, List<String> wrong) throws IOException {
         claims++;
         if (!wrong.isEmpty()) {
@@ -244,7 +246,7 @@ final class Inspection {
         }
     }
 
-    /// How much was checked, for the report.
+    /// Returns a report line that says how much was checked.
     String summary() {
         return checkpoints + " checkpoints; " + cluster.commands() + " commands, the success of " + claims
                 + " of them compared with the cluster";

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// The kinds of namespace in the cluster of the drill. A new protocol is one more row.
+/// The kinds of namespace in the drill's cluster. To test a new protocol, add a constant.
 enum Kind {
     ACTIVE("protocol = active", true, false),
     PASSIVE("protocol = passive", false, false),
@@ -23,23 +23,23 @@ enum Kind {
         this.hasLog = hasLog;
     }
 
-    /// The name of its namespace.
+    /// Returns the name of the namespace.
     String namespace() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /// A key in its namespace.
+    /// Returns a key in the namespace.
     String key(String name) {
         return namespace() + ":" + name;
     }
 
-    /// Whether a majority has a write when it is acknowledged. Then every later read shows the write, and it survives
-    /// the loss of one disk.
+    /// Returns whether a majority has a write when it is acknowledged. If so, every later read returns the write,
+    /// and the write survives the loss of one disk.
     boolean isSynchronous() {
         return isSynchronous;
     }
 
-    /// Whether its writes go through the log that the Raft and Paxos groups of a node share.
+    /// Returns whether writes go through the log that a node's Raft and Paxos groups share.
     boolean hasLog() {
         return hasLog;
     }
@@ -52,7 +52,7 @@ enum Kind {
         return all().stream().filter(condition).toList();
     }
 
-    /// The lines of a node's file that declare all these namespaces.
+    /// Returns the configuration lines that declare all these namespaces.
     static String configuration() {
         return all().stream()
                 .map(kind -> "murmur.namespaces." + kind.namespace() + " { " + kind.settings + " }\n")

@@ -13,38 +13,39 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What the clients of one namespace were told, and the checker of what reads show. Thread-safe.
+/// Records the outcome of each write in one namespace, and checks reads against these records. Thread-safe.
 ///
-/// Each write increments a hash field that no other write uses, so a read shows whether it took effect never, once or
-/// twice. Some fields are deleted later. Each hash is a *page* of the ledger. Time is a counter of this class.
+/// Each write increments a hash field that no other write uses, so a read shows whether the write took effect never,
+/// once or twice. Some fields are deleted later. Each hash is called a *page* of the ledger. Times are values of a
+/// logical clock in this class.
 final class Ledger {
 
-    /// Pages that are written at the same time, so that the writes reach several partitions.
+    /// The number of pages that are written at the same time, so that the writes reach several partitions.
     private static final int OPEN_PAGES = 8;
 
     private static final int PAGE_FIELDS = 32;
-    /// With single pages, one of this many fields has a page to itself.
+    /// If single-field pages are enabled, one in this number of fields gets its own page.
     private static final int FIELDS_PER_SINGLE = 3;
 
     private static final int VIOLATIONS_MAX = 100;
 
-    /// What a client knows about its command.
+    /// The outcome of a command, as far as its client knows.
     enum Outcome {
         ACKNOWLEDGED,
-        /// It certainly took no effect.
+        /// The command certainly had no effect.
         REFUSED,
-        /// It may take effect at any time, or never.
+        /// The command may take effect at any time, or never.
         UNKNOWN
     }
 
-    /// The increment of a field, or its delete.
+    /// The increment or the deletion of a field.
     static final class Write {
         private final int field;
         private final int page;
         private final long sent;
         private long answered = Long.MAX_VALUE;
         private Outcome outcome = Outcome.UNKNOWN;
-        /// An accepted loss may have undone it.
+        /// Whether an accepted data loss may have undone this write.
         private boolean isExcused;
 
         private Write(int field, int page, long sent) {
@@ -66,10 +67,10 @@ final class Ledger {
         }
     }
 
-    /// How much the ledger has seen.
+    /// The ledger's counts.
     ///
-    /// @param excused acknowledged writes that an accepted loss may have undone
-    /// @param judged how often a read had to show, or had to lack, a field
+    /// @param excused the acknowledged writes that an accepted data loss may have undone
+    /// @param judged how often a read was required to include or to omit a field
     record Totals(long acknowledged, long deleted, long unknown, long refused, long excused, long reads, long judged) {}
 
     private final List<Write> increments = new ArrayList<>();
@@ -83,12 +84,12 @@ final class Ledger {
     private long reads;
     private long judged;
 
-    /// @param hasSinglePages whether some pages have one field only, so that its delete removes the key
+    /// @param hasSinglePages whether some pages have only one field, so that deleting the field removes the key
     Ledger(boolean hasSinglePages) {
         this.hasSinglePages = hasSinglePages;
     }
 
-    /// Single pages have negative numbers.
+    /// Returns the page of a field. Single-field pages have negative numbers.
     private int pageOf(int field) {
         if (hasSinglePages && (field + 1) % FIELDS_PER_SINGLE == 0) {
             return -field;
@@ -100,7 +101,7 @@ final class Ledger {
         return ++clock;
     }
 
-    /// Notes the increment of a new field, before it is sent.
+    /// Records the increment of a new field. Called before the command is sent.
     synchronized Write beginIncrement() {
         Write write = new Write(increments.size(), pageOf(increments.size()), now());
         increments.add(write);
@@ -109,10 +110,10 @@ final class Ledger {
         return write;
     }
 
-    /// Notes the delete of a field, before it is sent.
+    /// Records the deletion of a field. Called before the command is sent.
     ///
     /// @param back how many increments ago the field was written
-    /// @return null if that increment was not acknowledged, or the field has a delete already
+    /// @return null if that increment was not acknowledged, or if the field already has a deletion
     synchronized @Nullable Write beginDelete(int back) {
         int field = increments.size() - 1 - back;
         if (field < 0 || increments.get(field).outcome != Outcome.ACKNOWLEDGED || deletes.containsKey(field)) {
@@ -130,19 +131,19 @@ final class Ledger {
         acknowledged += outcome == Outcome.ACKNOWLEDGED ? 1 : 0;
     }
 
-    /// Accepts the loss of all writes so far that had not been answered at the time `since`. They must still not take
-    /// effect twice.
+    /// Accepts the loss of all writes so far that had no reply yet at the time `since`. These writes must still not
+    /// take effect twice.
     synchronized void acceptLoss(long since) {
         Stream.concat(increments.stream(), deletes.values().stream())
                 .filter(write -> write.answered > since)
                 .forEach(write -> write.isExcused = true);
     }
 
-    /// Judges a read of one page.
+    /// Checks a read of one page.
     ///
     /// @param began the time before the read was sent
-    /// @param shown the fields with their values
-    /// @param reader who has read, for the report
+    /// @param shown the fields and values that the read returned
+    /// @param reader the name of the reader, for the report
     synchronized void judge(int page, long began, Map<Integer, Long> shown, String reader) {
         reads++;
         for (Write increment : pages.getOrDefault(page, List.of())) {
@@ -182,24 +183,24 @@ final class Ledger {
         }
     }
 
-    /// The pages with writes that were sent after the time `since`.
+    /// Returns the pages with writes that were sent after the time `since`.
     synchronized List<Integer> pagesChangedAfter(long since) {
         return pages.keySet().stream()
                 .filter(page -> lastChanges.getOrDefault(page, 0L) > since)
                 .toList();
     }
 
-    /// The page of one of the latest increments.
+    /// Returns the page of one of the latest increments.
     synchronized int recentPage(RandomGenerator random) {
         return pageOf(Math.max(0, increments.size() - 1 - random.nextInt(2 * OPEN_PAGES)));
     }
 
-    /// Acknowledged increments and deletes.
+    /// Returns the number of acknowledged increments and deletions.
     synchronized long acknowledged() {
         return acknowledged;
     }
 
-    /// One sentence for each write that a read has shown wrongly.
+    /// Returns one message for each write that a read returned wrongly.
     synchronized List<String> violations() {
         return List.copyOf(violations.values());
     }

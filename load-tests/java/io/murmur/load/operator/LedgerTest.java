@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/// Histories that the ledger must reject, and similar ones that it must accept.
+/// Tests [Ledger] with histories that it must reject, and with similar ones that it must accept.
 final class LedgerTest {
 
     private static final Map<Integer, Long> NOTHING = Map.of();

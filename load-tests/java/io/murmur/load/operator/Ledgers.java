@@ -11,17 +11,17 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/// The [Ledger] of each kind of namespace, the [Application]s, and the errors that clients got. Thread-safe.
+/// Holds the [Ledger] of each kind of namespace, the [Application]s, and the errors that clients got. Thread-safe.
 final class Ledgers {
 
-    /// One moment, as the time of each ledger.
+    /// One point in time, given as the logical time of each ledger.
     record Moment(Map<Kind, Long> times) {
         long of(Kind kind) {
             return times.getOrDefault(kind, 0L);
         }
     }
 
-    /// Before all writes.
+    /// The time before all writes.
     static final Moment BEGINNING = new Moment(Map.of());
 
     private final Map<Kind, Ledger> ledgers = new EnumMap<>(Kind.class);
@@ -49,18 +49,19 @@ final class Ledgers {
         return new Moment(Kind.all().stream().collect(Collectors.toMap(kind -> kind, kind -> of(kind).now())));
     }
 
-    /// One disk has lost what was written after `since`. Only asynchronous namespaces may lose writes by that.
+    /// Records that one disk has lost the writes after `since`. Only asynchronous namespaces may lose writes as a
+    /// result.
     void acceptLossOfOneDisk(Moment since) {
         Kind.where(kind -> !kind.isSynchronous()).forEach(kind -> of(kind).acceptLoss(since.of(kind)));
     }
 
-    /// A majority of the disks has lost what was written after `since`.
+    /// Records that a majority of the disks has lost the writes after `since`.
     void acceptLossOfMajority(Moment since) {
         Kind.all().forEach(kind -> of(kind).acceptLoss(since.of(kind)));
         applications.forEach(Application::acceptLoss);
     }
 
-    /// Counts an error by its first word.
+    /// Counts an error by its code.
     void countError(IOException failed) {
         String code = failed instanceof RespClient.RefusedException refused ? refused.code() : "no answer";
         errors.merge(code, 1, Integer::sum);
@@ -70,7 +71,7 @@ final class Ledgers {
         return new TreeMap<>(errors);
     }
 
-    /// Of each namespace the number of violations, and the first one.
+    /// Returns the number of violations and the first violation, for each namespace.
     List<String> violations() {
         List<String> all = new ArrayList<>();
         for (Kind kind : Kind.all()) {

@@ -11,10 +11,11 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
-/// Clients compete for one lock, and write their token to a fenced key. Some pause until their lock has expired.
+/// An application whose clients compete for one lock, and write their fencing token to a fenced key. Some clients
+/// pause until their lock has expired.
 ///
-/// No token may be issued twice, a token must exceed all that clients had before it was requested, and no write may
-/// be accepted after one with a higher token.
+/// No token may be issued twice. A token must exceed all tokens that clients had before it was requested. No write
+/// may be accepted after a write with a higher token.
 final class Locks implements Application {
 
     private static final String LEASE_MILLIS = "150";
@@ -66,7 +67,7 @@ final class Locks implements Application {
         Pause.millis(pauseMillis);
         long written = highestWritten();
         try {
-            // The old value shows the order of writes that were under way together.
+            // The old value reveals the order of concurrent writes.
             String old = caller.call("KV.FENCE", token, "SET", kind.key("fenced"), token, "GET");
             judgeWrite(Long.parseLong(token), Math.max(written, old == null ? 0 : Long.parseLong(old)));
         } catch (RespClient.RefusedException error) {
@@ -119,14 +120,15 @@ final class Locks implements Application {
         violations.add(sentence + ", at " + OperatorDrill.timeOfDay());
     }
 
-    /// Tokens must keep growing, unless a clock that was ahead has left them beyond the true time in microseconds.
+    /// Records a data loss. Tokens must keep growing afterwards, unless a fast clock has pushed them beyond the
+    /// true time in microseconds.
     @Override
     public synchronized void acceptLoss() {
         isFenceLost = true;
         isCounterLost |= highestIssued() > System.currentTimeMillis() * 1_000;
     }
 
-    /// Forgets what an accepted loss has made invalid.
+    /// Forgets the state that an accepted data loss has invalidated.
     synchronized void settle() {
         if (isCounterLost) {
             issued.clear();
