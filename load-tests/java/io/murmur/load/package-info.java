@@ -1,17 +1,22 @@
-/// Load on real processes: the benchmark with other stores, and the tests that kill nodes and cause network
-/// partitions.
+/// Benchmarks, drills and checks that put load on real processes. `load-tests/run` lists and starts them. None of
+/// this code is part of the program.
 ///
-/// `generator` creates load with a `codec` for each store. `target` starts the stores, with `peer` for those
-/// that take more to start, and `meter` reads their counters. `bench` compares stores, `large` does so
-/// with data larger than the caches, and `cost` compares commands at two sizes. `report` runs all load
-/// tests and writes a page, and `profile` shows where CPU time goes. `kill`, `fault` and `raft` break nodes and
-/// check the guarantees for clients. `upgrade` and `moves` do so while versions and members change.
-/// `absence` measures how a node catches up with many missed writes, `crowd` the
-/// effect of thousands of clients on a server, and `background` that of repair on clients. `clients` runs
-/// clients in other languages, and `javaclient` Murmur's own client beside Lettuce.
-/// `storage` measures one data directory without a cluster, `drill` has common
-/// parts, and `fake` is a store for the tests of these tests. None of this is part of the program. The commands
-/// are in `load-tests/`.
+/// | packages | purpose |
+/// |---|---|
+/// | `generator`, `codec` | create load, in the protocol of each store |
+/// | `target`, `peer` | start the stores; `peer` has those with a more complex setup |
+/// | `meter`, `profile` | read the stores' counters, and show where CPU time goes |
+/// | `bench`, `large`, `transfers` | compare stores, also with data larger than the caches and with transactions |
+/// | `cost` | compares the cost of commands at two sizes |
+/// | `crowd`, `background` | measure how thousands of clients, or background repair, affect regular clients |
+/// | `storage`, `backup`, `delay` | measure one data directory, backups, and the latency breakdown |
+/// | `report` | runs many load tests and writes an HTML page |
+/// | `kill`, `fault`, `raft` | inject faults and check the guarantees for clients |
+/// | `upgrade`, `moves`, `operator` | check the guarantees during upgrades, membership changes and mistakes |
+/// | `absence` | measures how a node catches up on many missed writes |
+/// | `clients`, `programs`, `javaclient` | run Redis libraries, programs for Redis, and Murmur's Java client |
+/// | `drill`, `scene`, `history`, `sides` | provide the options, faults and checkers that the drills share |
+/// | `fake` | provides a fake store for the unit tests of the load tests |
 @NullMarked
 package io.murmur.load;
 

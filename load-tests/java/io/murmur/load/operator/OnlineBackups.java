@@ -25,13 +25,14 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
     private static final int KILL_MILLIS_MAX = 3_000;
     private static final int DOWN_MILLIS = 8_000;
 
-    /// Makes the backup of a few keys take several seconds.
+    /// A rate limit that makes the backup of a few keys take several seconds.
     private static final String MIB_PER_SECOND = "0.002";
 
-    /// Makes the backup of the [Samples] take longer than [#INTERRUPT_MILLIS_MAX].
+    /// A rate limit that makes the backup of the [Samples] take longer than [#INTERRUPT_MILLIS_MAX].
     private static final String SAMPLES_MIB_PER_SECOND = "0.4";
 
-    /// A backup notes its progress after ten seconds. It is killed before or after that.
+    /// The latest time at which a backup is killed. A backup saves its progress after ten seconds, so the kill may
+    /// come before or after that.
     private static final int INTERRUPT_MILLIS_MAX = 20_000;
 
     private interface Work<T> {
@@ -46,7 +47,7 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         FutureTask<String> backup = new FutureTask<>(() -> cluster.questions()
                 .succeed(nodes.getFirst(), withTarget("backup", "--max-rate", MIB_PER_SECOND, "--to")));
         Thread.ofPlatform().daemon().start(backup);
-        // Nodes must be known to the command before the one that it asks first can fail.
+        // The command must have learned the other nodes before the node that it asks first may fail.
         cluster.await("the backup has begun", () -> backup.isDone() || isReadAt(nodes.getFirst()) ? "" : "it has not");
         cluster.pass(random.nextInt(KILL_MILLIS_MAX));
         cluster.say(backup.isDone() ? "the backup has ended already" : "the backup is running");
@@ -80,7 +81,7 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         } finally {
             kill(backup, "the backup");
         }
-        // What the interrupted backup has uploaded is now outdated.
+        // The data that the interrupted backup has uploaded becomes outdated here.
         Samples samples = new Samples(Kind.all(), run, 2);
         insist(cluster.fleet(), "the samples are changed", samples::write);
         Ledgers.Moment began = ledgers.now();
@@ -88,7 +89,7 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         insist(cluster.fleet(), "the samples are deleted", samples::delete);
         writers.use(List.of());
         inNewCluster(Cluster.REPLICAS, Samples.SMALL_VALUES, began, questions -> {
-            // A backup has its namespaces in this order.
+            // A backup stores its namespaces in this order.
             for (Kind kind : Kind.all().stream()
                     .sorted(Comparator.comparing(Kind::namespace))
                     .toList()) {
@@ -116,7 +117,7 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
             questions.await(
                     key + " is restored",
                     () -> !restore.isAlive() || questions.ask(0, "EXISTS", key).equals("1"));
-            // Check this first, because the restore is right to fail once its node is gone.
+            // Check this first, because the restore may legitimately fail once its node is down.
             requireNoFailure(restore, "the restore at " + key);
             if (killsNode) {
                 questions.nodes().kill(0);
@@ -142,7 +143,7 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         command.destroyForcibly().onExit().join();
     }
 
-    /// Repeats work at the first node until no command of it fails.
+    /// Retries `work` on the first node until none of its commands fails.
     private void insist(MurmurFleet fleet, String goal, Work<Caller> work) throws IOException {
         try (Caller caller = fleet.caller(0, Application.TIMEOUT_MILLIS)) {
             cluster.await(goal, () -> {
@@ -197,7 +198,7 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         String output = questions.succeed(0, withTarget("restore", "--from"));
         cluster.say("restore into " + questions.nodes().size() + ": "
                 + output.lines().dropWhile(line -> !line.startsWith("Restored")).toList());
-        // Reads of `passive` keys may lag until the replicas are equal.
+        // Reads of `passive` keys may be stale until the replicas are equal.
         questions.awaitAgreement(0);
     }
 

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the steps of a seed under load, up to the first one that breaks a promise.
+/// Runs the steps that a seed determines, under load. Stops at the first step that violates a guarantee.
 final class OperatorDrill implements AutoCloseable {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
@@ -34,9 +34,9 @@ final class OperatorDrill implements AutoCloseable {
     private final Map<Action, Integer> done = new EnumMap<>(Action.class);
     private int steps;
 
-    /// @param questions to nodes that were not started
-    /// @param network null if there can be no network partition
-    /// @param clock null if no clock can be shifted
+    /// @param questions the access to the nodes, which must not be started yet
+    /// @param network null if this machine cannot partition the network
+    /// @param clock null if this machine cannot shift clocks
     OperatorDrill(
             OperatorPlan plan,
             Questions questions,
@@ -56,7 +56,7 @@ final class OperatorDrill implements AutoCloseable {
         this.losses = new DiskLosses(cluster, ledgers, writers, inspection, plans, hittable);
     }
 
-    /// The time as the logs of the nodes show it.
+    /// Returns the current time in the format of the nodes' logs.
     static String timeOfDay() {
         return TIME.format(LocalTime.now(ZoneId.systemDefault()));
     }
@@ -74,7 +74,7 @@ final class OperatorDrill implements AutoCloseable {
         return findings;
     }
 
-    /// How many steps have begun.
+    /// Returns the number of steps that have started.
     int steps() {
         return steps;
     }

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// A short run of the operator drill on the packaged program: a cluster that has grown from one node loses the disk
-/// of that node, has a disk rolled back, and has idle namespaces. `load-tests/run operator` is the long one.
+/// A short run of the operator drill on the packaged program. A cluster grows from one node, loses that node's disk,
+/// has a disk rolled back, and has idle namespaces. The long version is `load-tests/run operator`.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
 final class OperatorIT {

@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// What one run does.
+/// The parameters of one run of the operator drill.
 ///
-/// @param firstNodes 1 for a cluster that grows from one node, or 3
-/// @param steps the most steps
-/// @param duration after which no further step begins
-/// @param hasTransactions whether banks and locks run, too
-/// @param backupTarget the target of online backups and its options; empty for a directory
+/// @param firstNodes the initial number of nodes: 3, or 1 for a cluster that grows
+/// @param steps the maximum number of steps
+/// @param duration the time after which no further step starts
+/// @param hasTransactions whether the bank and lock applications run too
+/// @param backupTarget the target of online backups, followed by its options; empty to use a directory
 record OperatorPlan(
         long seed,
         int firstNodes,
@@ -35,7 +35,7 @@ record OperatorPlan(
         backupTarget = List.copyOf(backupTarget);
     }
 
-    /// The options that repeat the first `done` steps.
+    /// Returns the command-line options that reproduce the first `done` steps.
     String options(int done) {
         String names = actions.stream().map(Action::toString).collect(Collectors.joining(","));
         return "--seed " + seed + " --from " + firstNodes + " --steps " + Math.max(1, done)

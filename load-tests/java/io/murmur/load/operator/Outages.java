@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// The actions that leave all disks as they are.
+/// The operator's actions that do not remove data from any disk.
 final class Outages {
 
     private static final int WRITES = 10;
@@ -20,7 +20,7 @@ final class Outages {
     private static final List<Hit> CUTS = List.of(Hit.CUT_OFF, Hit.CUT_FROM_ONE, Hit.MUTE, Hit.DEAF);
     private static final List<Integer> SHIFTS_SECONDS = List.of(-86_400, -30, 2, 30, 86_400);
     private static final int FLOOD_VALUE_BYTES = 512 << 10;
-    /// A log that is never released exceeds its bound with this much.
+    /// The number of bytes to write so that a log that is never released exceeds its limit.
     private static final long FLOOD_BYTES = Claims.LOG_BYTES_MAX + (32 << 20);
 
     private static final int FLOOD_TIMEOUT_MILLIS = 10_000;
@@ -44,7 +44,7 @@ final class Outages {
         this.clock = clock;
     }
 
-    /// Kills one node, or any number of them, and starts them again.
+    /// Kills one node, or a random number of nodes, and restarts them.
     void kill(RandomGenerator random) throws IOException {
         List<Integer> nodes = cluster.shuffled(random);
         List<Integer> victims = nodes.subList(0, random.nextBoolean() ? 1 : 1 + random.nextInt(nodes.size()));
@@ -75,7 +75,7 @@ final class Outages {
         }
     }
 
-    /// Lets a fault last. While it affects a single node, the others must serve.
+    /// Waits for the duration of a fault. If the fault affects a single node, the other nodes must serve.
     private void last(List<Integer> victims, RandomGenerator random) throws IOException {
         cluster.pass(random.nextInt(LAST_MILLIS_MAX));
         if (victims.size() == 1) {
@@ -83,7 +83,8 @@ final class Outages {
         }
     }
 
-    /// Restarts all nodes. The next one is stopped as soon as `/health/ready` of the last one answers 200.
+    /// Restarts all nodes in turn. Each node is stopped as soon as `/health/ready` of the previous node returns
+    /// 200.
     void rollingRestart(RandomGenerator random) throws IOException {
         for (int node : cluster.shuffled(random)) {
             cluster.stop(node);
@@ -93,7 +94,8 @@ final class Outages {
         }
     }
 
-    /// Sets the clock of one node, or of all, to a wrong time and back. Afterwards keys must expire on time.
+    /// Sets the clock of one node or of all nodes to a wrong time, and then corrects it. Keys must expire on time
+    /// afterwards.
     void wrongClocks(RandomGenerator random) throws IOException {
         ShiftedClock shifted = Objects.requireNonNull(clock, "no clock can be shifted here");
         List<Integer> nodes = cluster.shuffled(random);

@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Forms the cluster and changes it with `murmur plan`, as `src/docs/membership.md` says.
+/// Forms the cluster and changes it with `murmur plan`, as `src/docs/membership.md` describes.
 final class Plans {
 
     private static final int WRITES = 5;
@@ -35,7 +35,8 @@ final class Plans {
         form(List.of(0, 1, 2));
     }
 
-    /// Starts a single node, lets clients write, and grows it to three. The file of the first node stays as it is.
+    /// Starts a single node, lets clients write, and grows the cluster to three nodes. The first node's
+    /// configuration file is not updated.
     void growFromOne(RandomGenerator random) throws IOException {
         cluster.fleet().configure(Cluster.FOUNDER, "murmur.cluster.replicas = 1\n");
         form(List.of(Cluster.FOUNDER));
@@ -87,7 +88,8 @@ final class Plans {
         inspection.resolveTransactionsOf(leaving);
     }
 
-    /// Changes the number of replicas and back, changes a weight, or adds a namespace.
+    /// Makes one random change: changes the number of replicas and reverts it, changes a weight, or adds a
+    /// namespace.
     void change(RandomGenerator random) throws IOException {
         switch (random.nextInt(3)) {
             case 0 -> {
@@ -119,7 +121,7 @@ final class Plans {
                 .sum();
     }
 
-    /// The new namespace gets one write and stays idle from then on.
+    /// Adds a namespace, which gets one write through each member and then stays idle.
     private void addNamespace(RandomGenerator random) throws IOException {
         String name = "added" + namespaces++;
         String protocol = CONSENSUS_PROTOCOLS.get(random.nextInt(CONSENSUS_PROTOCOLS.size()));
@@ -153,14 +155,15 @@ final class Plans {
         }
     }
 
-    /// Writes and deletes one key through each member. Its value from under the previous protocol must not return.
+    /// Writes and deletes one key through each member. The value that the key had under the previous protocol must
+    /// not come back.
     private void useAndEmpty() throws IOException {
         String key = CHANGING + ":key";
         for (int node : cluster.members()) {
             awaitReply("0", node, "EXISTS", key);
             awaitReply("OK", node, "SET", key, "value");
             awaitReply("value", cluster.membersExcept(List.of(node)).getFirst(), "GET", key);
-            // This is repeated until nothing is left to delete.
+            // The command is retried until nothing is left to delete.
             awaitReply("0", node, "DEL", key);
         }
     }
@@ -172,7 +175,7 @@ final class Plans {
         });
     }
 
-    /// Commits the draft and watches the plan. One time in three a node is killed while it runs.
+    /// Commits the draft and watches the plan. In one of three cases, a node is killed while the plan runs.
     private void commit(int replicas, RandomGenerator random) throws IOException {
         int victim = cluster.shuffled(random).getFirst();
         cluster.insist(Cluster.FOUNDER, "plan", "commit", "--no-watch");
@@ -185,7 +188,7 @@ final class Plans {
         watch(Cluster.FOUNDER, replicas);
     }
 
-    /// Watches the running plan until the command says that it is done, and checks that.
+    /// Runs `plan watch` until it reports that the plan is finished, and verifies that report.
     void watch(int node, int replicas) throws IOException {
         cluster.insist(node, "plan", "watch");
         PlanDocument plan = cluster.questions().plan(node);

@@ -16,9 +16,9 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 
-/// A Java agent that switches safeguards off in a node, to show that the drill notices their absence.
+/// A Java agent that disables safeguards in a node, to show that the drill detects their absence.
 ///
-/// It exists in the test sources only. The packaged program has no way to switch a safeguard off.
+/// It exists only in the test sources. The packaged program cannot disable a safeguard.
 public final class SafeguardAgent {
 
     private SafeguardAgent() {}
@@ -37,7 +37,7 @@ public final class SafeguardAgent {
 
     /// Packs this class into a jar in `folder`.
     ///
-    /// @return the option that makes a JVM load it
+    /// @return the JVM option that loads the agent
     static String option(Path folder, List<Safeguard> off) throws IOException {
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");

@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Hashes with known fields, expiry times and fences in some namespaces, to judge a restore.
+/// Sample hashes with known fields, expiry times and fences in several namespaces. They are used to check a restore.
 ///
-/// @param run tells these keys from those of earlier steps
-/// @param version part of every value, expiry time and token
+/// @param run a number that distinguishes these keys from those of earlier steps
+/// @param version a number that is part of every value, expiry time and token
 record Samples(List<Kind> kinds, int run, int version) {
 
     /// With this setting, a restore needs several commands for the large hashes.
@@ -26,7 +26,7 @@ record Samples(List<Kind> kinds, int run, int version) {
         return kind.key("sample-" + run + "-" + number);
     }
 
-    /// One of the large keys, or as often one of the small ones.
+    /// Returns a random key, which is large or small with equal probability.
     String anyKey(Kind kind, RandomGenerator random) {
         return key(kind, random.nextInt(2 * LARGE_KEYS));
     }
@@ -39,7 +39,7 @@ record Samples(List<Kind> kinds, int run, int version) {
         return version + "-" + field + "x".repeat(number < LARGE_KEYS ? LARGE_FIELD_BYTES : number);
     }
 
-    /// Every fifth key has none.
+    /// Returns the expiry time of a key. Every fifth key has none.
     private String expiry(int number) {
         return Long.toString(number % 5 == 0 ? -1 : FAR_MILLIS + 10L * number + version);
     }
@@ -52,7 +52,7 @@ record Samples(List<Kind> kinds, int run, int version) {
         return 10L * (number + 1) + version;
     }
 
-    /// Replaces an earlier version. It can be repeated.
+    /// Writes the samples, replacing an earlier version. This is safe to retry.
     void write(Caller caller) throws IOException {
         for (Kind kind : kinds) {
             for (int number = 0; number < KEYS; number++) {
@@ -97,7 +97,7 @@ record Samples(List<Kind> kinds, int run, int version) {
         }
     }
 
-    /// Names what a cluster has wrong.
+    /// Returns one message for each sample that the cluster returns wrongly.
     List<String> faults(Caller caller) throws IOException {
         List<String> faults = new ArrayList<>();
         for (Kind kind : kinds) {

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The check of a restore finds each kind of wrong result on a real node.
+/// Checks on a real node that [Samples] detects each kind of wrong restore.
 final class SamplesTest {
 
     @Test

@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/// The steps of one seed. Actions are drawn like cards, so that each comes once before any comes again.
+/// Derives the sequence of steps from a seed. Actions are drawn like cards, so each action occurs once before any
+/// action occurs again.
 ///
-/// Each step has a random generator of its own, so the timing of one step does not change the choices of the next.
+/// Each step has its own random generator, so the timing of one step does not change the choices of the next.
 final class Schedule {
 
-    /// @param random for the choices within the step
+    /// @param random the generator for the choices within the step
     record Step(Action action, RandomGenerator random) {}
 
     private final List<Action> actions;
@@ -23,7 +24,7 @@ final class Schedule {
         this.seeds = new SplittableRandom(seed);
     }
 
-    /// A generator for choices outside of the steps.
+    /// Returns a generator for choices outside the steps.
     RandomGenerator split() {
         return seeds.split();
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// A seed decides the steps.
+/// Checks that a seed determines the steps.
 final class ScheduleTest {
 
     private static final List<Action> ALL = List.of(Action.values());
@@ -33,7 +33,7 @@ final class ScheduleTest {
         assertNotEquals(steps(7, 0), steps(8, 0));
     }
 
-    /// Each step with its first choice. The steps make `more` further choices.
+    /// Returns each step with its first random choice. Each step also makes `more` further choices.
     private static List<String> steps(long seed, int more) {
         Schedule schedule = new Schedule(seed, ALL);
         List<String> steps = new ArrayList<>();

@@ -10,12 +10,13 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.random.RandomGenerator;
 
-/// The light load of the drill: one client for each namespace at each node. Like real programs they use every node
-/// that accepts a connection, whether it is ready or not.
+/// The light load of the drill, with one client for each namespace on each node. Like real programs, the clients use
+/// every node that accepts a connection, whether or not it is ready.
 final class Writers implements AutoCloseable {
 
     private static final int THINK_MILLIS_MAX = 600;
-    /// Of ten operations one is a delete, and two are reads where a read must show all acknowledged writes.
+    /// The size of the operation mix. Of ten operations, one is a delete. Two are reads, if reads in the namespace
+    /// must return all acknowledged writes.
     private static final int DRAWS = 10;
 
     private static final int READS = 2;
@@ -23,13 +24,13 @@ final class Writers implements AutoCloseable {
 
     private final Fleet fleet;
     private final Ledgers ledgers;
-    /// Clients share it during an operation, so that [#use] can wait for those that are under way.
+    /// Clients hold the read lock during an operation, so that [#use] can wait for the operations in flight.
     private final ReadWriteLock operating = new ReentrantReadWriteLock(true);
 
     private List<Kind> used = List.of();
     private volatile boolean isClosed;
 
-    /// Starts the clients. They wait for [#use].
+    /// Starts the clients. They stay idle until [#use] is called.
     Writers(Fleet fleet, Ledgers ledgers, long seed) {
         this.fleet = fleet;
         this.ledgers = ledgers;
@@ -72,7 +73,8 @@ final class Writers implements AutoCloseable {
         caller.close();
     }
 
-    /// From now on the clients use these namespaces only. When this returns, no operation on another is under way.
+    /// Restricts the clients to these namespaces. When this method returns, no operation on another namespace is in
+    /// flight.
     void use(List<Kind> kinds) {
         operating.writeLock().lock();
         try {

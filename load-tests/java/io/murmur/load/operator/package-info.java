@@ -1,9 +1,11 @@
-/// A seeded drill on real processes that plays a careless operator (`load-tests/run operator`).
+/// A drill that makes a careless operator's mistakes on real nodes (`load-tests/run operator`). A seed determines the
+/// steps.
 ///
-/// [CarelessOperator] is the command line, and [OperatorDrill] runs the steps that a [Schedule] draws from the table
-/// [Action]. Meanwhile [Writers] use every [Kind] of namespace. The checkers are [Ledger], for what clients were told,
-/// and [Claims], for what commands and disks show. [Inspection] applies them between steps. With `--transactions`,
-/// each [Application] adds clients and a checker of its own.
+/// [CarelessOperator] parses the command line. [OperatorDrill] runs the [Action]s that a [Schedule] draws, while
+/// [Writers] use every [Kind] of namespace.
+///
+/// [Ledger] checks the replies that clients got, and [Claims] checks command output and disks. [Inspection] runs both
+/// between steps. With `--transactions`, each [Application] adds its own clients and checks.
 @NullMarked
 package io.murmur.load.operator;
 

@@ -18,11 +18,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Three nodes of Apache Cassandra with their default settings, except that a write waits for the sync of the
-/// commit log, as in Murmur. By default the sync may follow ten seconds later.
+/// Three Apache Cassandra nodes. They use the default settings, except that a write waits for the sync of the commit
+/// log, as in Murmur. By default, the sync may follow up to ten seconds later.
 public final class CassandraTarget implements Target {
 
-    /// Prints the version, or what must be installed first.
+    /// The command that prints Cassandra's version, or names a missing prerequisite.
     public static final List<String> QUESTION = List.of("load-tests/benchmarks/cassandra.d/start", "--version");
 
     private static final int NODES = 3;
@@ -30,7 +30,7 @@ public final class CassandraTarget implements Target {
     private static final int TIMEOUT_MILLIS = 10_000;
 
     private final List<ServerProcess> processes = new ArrayList<>();
-    /// The ports for clients, then those between nodes.
+    /// The client ports of all nodes, followed by their internode ports.
     private final List<Integer> ports = Ports.free(2 * NODES);
 
     /// Downloads Cassandra if it is missing, and starts the nodes with their data under `folder`.
@@ -112,7 +112,8 @@ public final class CassandraTarget implements Target {
         return new LooseReads(codec(address, space));
     }
 
-    /// Streams are answered in any order, and the codec handles one at a time.
+    /// Returns false, because the server replies to streams in any order and the codec handles one stream at a
+    /// time.
     @Override
     public boolean answersInOrder() {
         return false;

@@ -8,12 +8,12 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/// Runs single statements on one node of Cassandra, with a time limit on everything.
+/// Runs single statements on one Cassandra node, with a timeout on every step.
 ///
 /// Source: CQL binary protocol v4, sections 2 and 4.
 final class CqlClient implements AutoCloseable {
 
-    /// The replicas that must answer.
+    /// The consistency level, which is the number of replicas that must reply.
     enum Consistency {
         ONE(1),
         ALL(5);
@@ -32,7 +32,7 @@ final class CqlClient implements AutoCloseable {
 
     private final Socket socket = new Socket();
 
-    /// @param timeoutMillis for connecting, and for each answer
+    /// @param timeoutMillis the timeout for connecting, and for each reply
     CqlClient(InetSocketAddress address, int timeoutMillis) throws IOException {
         try {
             socket.connect(address, timeoutMillis);
@@ -49,9 +49,9 @@ final class CqlClient implements AutoCloseable {
         }
     }
 
-    /// Runs a statement and waits until it has been carried out.
+    /// Runs a statement and waits until it has been executed.
     ///
-    /// @throws IOException if it was refused, or its result is unknown
+    /// @throws IOException if the statement was rejected, or its outcome is unknown
     void run(String statement, Consistency consistency) throws IOException {
         byte[] text = statement.getBytes(StandardCharsets.UTF_8);
         ByteArrayOutputStream query = new ByteArrayOutputStream();

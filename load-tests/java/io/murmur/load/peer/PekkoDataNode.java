@@ -19,10 +19,10 @@ import org.apache.pekko.cluster.ddata.Replicator;
 import org.apache.pekko.cluster.ddata.SelfUniqueAddress;
 import org.apache.pekko.pattern.Patterns;
 
-/// One node of Apache Pekko's Distributed Data behind a Redis server with the commands SET, GET and PING.
+/// One node of Apache Pekko's Distributed Data, behind a Redis server with the commands SET, GET and PING.
 ///
-/// Each key has its own `LWWRegister`. The durable store, LMDB, commits each write separately and syncs it
-/// before a replica answers. With `write-behind-interval` it would answer first.
+/// Each key has its own `LWWRegister`. The durable store, LMDB, commits and syncs each write separately before a
+/// replica replies. With `write-behind-interval`, the replica would reply before the sync.
 final class PekkoDataNode {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -38,10 +38,10 @@ final class PekkoDataNode {
         self = data.selfUniqueAddress();
     }
 
-    /// Opens the server when all nodes have joined.
+    /// Starts the node, and opens the Redis server when all nodes have joined.
     ///
-    /// @param arguments number of nodes, port of the server, port of this node for others, port of the first
-    ///     node for others, folder for its data
+    /// @param arguments the number of nodes, the Redis port, this node's cluster port, the first node's cluster
+    ///     port, and the data directory
     public static void main(String[] arguments) {
         int server = Integer.parseInt(arguments[1]);
         ActorSystem system = ActorSystem.create("load", configuration(arguments).withFallback(ConfigFactory.load()));
@@ -100,7 +100,7 @@ final class PekkoDataNode {
         return reply instanceof Replicator.NotFound<?> ? "$-1\r\n" : refusal(reply);
     }
 
-    /// The replicator has a shorter time limit, so it always answers first.
+    /// Sends a request to the replicator. The replicator's own timeout is shorter, so it always replies in time.
     private Object ask(Object question) {
         return Patterns.ask(replicator, question, LIMIT.multipliedBy(2))
                 .toCompletableFuture()

@@ -23,7 +23,7 @@ public final class PekkoDataTarget implements Target {
     private static final int TIMEOUT_MILLIS = 10_000;
 
     private final List<ServerProcess> processes = new ArrayList<>();
-    /// The ports for clients, then those between nodes.
+    /// The client ports of all nodes, followed by their cluster ports.
     private final List<Integer> ports = Ports.free(2 * NODES);
 
     /// Starts the nodes with their data under `folder`.
@@ -40,7 +40,8 @@ public final class PekkoDataTarget implements Target {
         }
     }
 
-    /// LMDB's library for Java accesses internal fields of the JDK's buffers.
+    /// Returns the command that starts a node. It needs extra options, because LMDB's Java library accesses
+    /// internal fields of the JDK's buffers.
     private List<String> command(int node, Path folder) {
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -1,6 +1,5 @@
-/// Stores for comparison that need more to start than the name of an installed program.
-///
-/// Entry: [CassandraTarget], [PekkoDataTarget].
+/// The stores for comparison whose setup needs more than running an installed program: [CassandraTarget] and
+/// [PekkoDataTarget].
 @NullMarked
 package io.murmur.load.peer;
 

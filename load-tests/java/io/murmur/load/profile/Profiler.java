@@ -14,10 +14,9 @@ import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordedFrame;
 import jdk.jfr.consumer.RecordingFile;
 
-/// Records the JVMs among some processes through `jcmd`, and reads the CPU time of their threads for the
-/// recorded part of a round.
+/// Profiles JVMs through `jcmd`, and reads the CPU time of their threads during the recorded part of a round.
 ///
-/// Recording costs about one percent with a sample every 10 ms of CPU time. Do not use the figures of a
+/// Profiling takes a sample every 10 ms of CPU time, and costs about one percent. Do not report the figures of a
 /// profiled round as results.
 public final class Profiler implements Watch {
 
@@ -29,8 +28,8 @@ public final class Profiler implements Watch {
     private final List<Map<String, Long>> before = new ArrayList<>();
     private final StageTimes times = new StageTimes();
 
-    /// @param pids processes; those that are not JVMs are ignored
-    /// @param folder for the recordings, which are kept
+    /// @param pids the processes to profile. Those that are not JVMs are ignored
+    /// @param folder the directory for the recordings, which are kept
     public Profiler(List<Long> pids, Path folder) throws IOException {
         this.folder = Files.createDirectories(folder).toAbsolutePath();
         List<Long> found = new ArrayList<>();
@@ -42,7 +41,7 @@ public final class Profiler implements Watch {
         this.pids = found;
     }
 
-    /// Whether there is a process to profile.
+    /// Returns whether there is a process to profile.
     public boolean hasProcesses() {
         return !pids.isEmpty();
     }

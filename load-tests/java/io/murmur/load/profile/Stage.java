@@ -34,7 +34,7 @@ enum Stage {
         return title;
     }
 
-    /// Prefixes of class names.
+    /// Returns the prefixes of the class names that belong to this stage.
     private List<String> packages() {
         return switch (this) {
             case DOOR -> List.of("io.murmur.server.", "io.murmur.resp.");
@@ -57,7 +57,7 @@ enum Stage {
         };
     }
 
-    /// Prefixes of thread names.
+    /// Returns the prefixes of the thread names that belong to this stage.
     private List<String> threads() {
         return switch (this) {
             case STORAGE -> List.of("rocksdb:");
@@ -81,8 +81,8 @@ enum Stage {
         };
     }
 
-    /// The stage of a stack: that of the topmost class that belongs to a stage. Time in the JDK and in
-    /// libraries is thus charged to their caller.
+    /// Returns the stage of a stack, which is the stage of the topmost class that has one. Time in the JDK and in
+    /// libraries is therefore charged to their caller.
     static Stage ofStack(List<String> classesFromTop) {
         for (String name : classesFromTop) {
             for (Stage stage : values()) {
@@ -94,7 +94,7 @@ enum Stage {
         return OTHER;
     }
 
-    /// The stage that all time of a thread belongs to, or null if it depends on the stacks.
+    /// Returns the stage that all of a thread's time belongs to, or null if the stage depends on the stack.
     static @Nullable Stage ofThread(String name) {
         for (Stage stage : values()) {
             if (stage.threads().stream().anyMatch(name::startsWith)) {

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// CPU time by stage. It combines samples of Java threads, divided into Java and native code, with the CPU time
-/// of threads that the kernel reports.
+/// Computes the CPU time of each [Stage]. It combines the kernel's CPU time for each thread with stack samples of the
+/// Java threads, which it divides into Java and native code.
 final class StageTimes {
 
     private final Map<Stage, Long> javaSamples = new EnumMap<>(Stage.class);
@@ -17,7 +17,7 @@ final class StageTimes {
 
     /// Adds one sample.
     ///
-    /// @param inNative whether the thread was in a native method: the kernel, RocksDB, a transport
+    /// @param inNative whether the thread was in a native method, such as a system call, RocksDB or a transport
     void sample(List<String> classesFromTop, boolean inNative) {
         Stage stage = Stage.ofStack(classesFromTop);
         (inNative ? nativeSamples : javaSamples).merge(stage, 1L, Long::sum);
@@ -34,7 +34,7 @@ final class StageTimes {
         }
     }
 
-    /// A table with microseconds per operation.
+    /// Formats a table with the microseconds per operation.
     String table(long operations) {
         double perSample = samples == 0 ? 0 : (double) sampledMicros / samples / operations;
         StringBuilder text = new StringBuilder("""

@@ -1,8 +1,8 @@
-/// Shows which stage of a request uses the CPU time of Murmur's processes.
+/// Shows which stages of a request use the CPU time of Murmur's processes.
 ///
-/// There are two sources. The kernel reports the exact CPU time of each thread, including native ones. Samples
-/// of CPU time (JEP 509) show which code Java threads ran, and divide their time accordingly. Entry:
-/// [Profiler].
+/// There are two sources of data. The kernel reports the exact CPU time of each thread, including native threads.
+/// CPU-time samples (JEP 509) show which code the Java threads ran, and are used to divide their time among the
+/// stages. Start reading at [Profiler].
 @NullMarked
 package io.murmur.load.profile;
 

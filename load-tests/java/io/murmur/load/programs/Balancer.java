@@ -12,11 +12,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/// A TCP load balancer for one program: each connection goes to the next node that takes it. It changes and repeats
-/// nothing. It notes error replies, which libraries may hide, the jobs that workers pop, and the connections that a
-/// killed node had.
+/// A TCP load balancer for one program. It forwards each connection to the next node that accepts it, and never
+/// changes or retries a command.
+///
+/// It records error replies (which libraries may hide), the jobs that workers pop, and the connections that a killed
+/// node had.
 final class Balancer implements AutoCloseable {
-    // These are looked for in what one read returns. Commands and replies this short arrive in one piece.
+    // These patterns are matched against the data of one read. Commands and replies this short arrive in one piece.
     private static final Pattern POP = Pattern.compile("(?i)\r\n(BRPOP|B?LPOP|B?LMOVE)\r\n");
     private static final Pattern QUIT = Pattern.compile("(?i)\r\nQUIT\r\n");
     private static final Pattern JOB = Pattern.compile("job-\\d+");
@@ -73,7 +75,7 @@ final class Balancer implements AutoCloseable {
                 notes.accept(isPopping.get() ? "cut pop" : "cut");
             }
         } catch (IOException e) {
-            // No node takes connections. The client learns it when its own is closed.
+            // No node accepts connections. Closing the client's connection passes that on.
             return;
         }
     }
@@ -90,7 +92,7 @@ final class Balancer implements AutoCloseable {
         }
     }
 
-    /// Copies bytes until one side ends.
+    /// Copies bytes until one side closes its connection.
     ///
     /// @return whether that side is `from`
     private static boolean pass(Socket from, Socket to, Consumer<String> seen) {

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /// The notes about one program, in the order in which they were appended to its file. `load-tests/README.md` lists
-/// them.
+/// the kinds of notes.
 record Evidence(List<String> lines) {
     private static final int EXAMPLES_MAX = 10;
 
-    /// What follows `word` in the notes that begin with it.
+    /// Returns the rest of each note that begins with `word`.
     List<String> of(String word) {
         return lines.stream()
                 .filter(line -> line.equals(word) || line.startsWith(word + " "))
@@ -27,24 +27,24 @@ record Evidence(List<String> lines) {
         return new Evidence(lines.subList(lines.lastIndexOf("killed") + 1, lines.size()));
     }
 
-    /// Work that was accepted and is not done.
+    /// Returns the work that was accepted but is not done.
     List<String> missing() {
         Set<String> done = new HashSet<>(of("done"));
         return of("accepted").stream().filter(id -> !done.contains(id)).toList();
     }
 
-    /// How many of the missing jobs the server has sent to a worker.
+    /// Returns how many of the missing jobs the server has sent to a worker.
     long dropped() {
         Set<String> popped = new HashSet<>(of("popped"));
         return missing().stream().filter(popped::contains).count();
     }
 
-    /// How often work was done again.
+    /// Returns the number of duplicate executions.
     int repeats() {
         return count("done") - new HashSet<>(of("done")).size();
     }
 
-    /// Whether more is missing than the library allows.
+    /// Returns whether more work is missing than the library's guarantee allows.
     boolean lacksWork(Program.Delivery delivery) {
         return switch (delivery) {
             case DIRECT, RESERVED -> !missing().isEmpty();
@@ -53,8 +53,8 @@ record Evidence(List<String> lines) {
         };
     }
 
-    /// The broken promises. Only a cut connection excuses a repeat or an error: the library cannot know then whether
-    /// its command was carried out.
+    /// Returns the violated guarantees. A duplicate or an error is allowed only after a broken connection, because
+    /// the library then cannot know whether its command was executed.
     List<String> violations(Program.Delivery delivery) {
         List<String> found = new ArrayList<>();
         if (count("done") == 0) {

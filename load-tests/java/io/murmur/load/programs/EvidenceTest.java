@@ -6,6 +6,7 @@ import io.murmur.load.programs.Program.Delivery;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/// Tests which notes [Evidence] accepts, and which it reports as violations.
 final class EvidenceTest {
     private static List<String> judge(Delivery delivery, String notes) {
         return new Evidence(List.of(notes.split(", "))).violations(delivery);

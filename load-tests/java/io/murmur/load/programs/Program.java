@@ -2,7 +2,7 @@ package io.murmur.load.programs;
 
 import java.util.Locale;
 
-/// The programs, and what their libraries promise.
+/// The programs under test, each with the delivery guarantee of its library.
 enum Program {
     SIDEKIQ(Delivery.POPPED),
     BULLMQ(Delivery.RESERVED),
@@ -23,7 +23,7 @@ enum Program {
     REDIS_PY_SENTINEL(Delivery.DIRECT),
     LETTUCE_SENTINEL(Delivery.DIRECT);
 
-    /// How work reaches the one who does it.
+    /// How a job or message is delivered to the process that handles it.
     enum Delivery {
         /// The program does the work itself.
         DIRECT,
@@ -31,7 +31,7 @@ enum Program {
         RESERVED,
         /// A pop removes the job. It is lost if a connection breaks before the worker has it, or has registered it.
         POPPED,
-        /// A message is not stored. Subscribers miss what is under way when a node dies.
+        /// A message is not stored. Subscribers miss the messages that are in flight when a node dies.
         PUBLISHED
     }
 
@@ -45,12 +45,12 @@ enum Program {
         return delivery;
     }
 
-    /// Whether it finds its node through Sentinel's protocol, without a load balancer.
+    /// Returns whether the program finds its node through the Sentinel protocol, without a load balancer.
     boolean usesSentinel() {
         return name().endsWith("_SENTINEL");
     }
 
-    /// The name on the command line and in the start script.
+    /// Returns the name on the command line and in the start script.
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

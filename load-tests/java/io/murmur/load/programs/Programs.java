@@ -22,8 +22,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// The command `load-tests/run redis-programs`. Exit code 0: all chosen programs have run and passed; 1: some have
-/// not; 2: wrong options.
+/// The command `load-tests/run redis-programs`. It exits with 0 if all selected programs ran and passed, with 1 if
+/// one did not, and with 2 if the options are invalid.
 @Command(
         name = "load-tests/run redis-programs",
         mixinStandardHelpOptions = true,
@@ -35,7 +35,8 @@ public final class Programs implements Callable<Integer> {
     private static final int PROGRESS_SECONDS = 60;
     private static final int STEADY_MILLIS = 2_000;
     private static final int TIMEOUT_MILLIS = 6_000;
-    /// More turns than a program has under way when a node is killed.
+    /// The number of iterations to wait for. It exceeds the number that a program has in flight when a node is
+    /// killed.
     private static final int TURNS = 10;
 
     @Parameters(paramLabel = "NAME", description = "Of ${COMPLETION-CANDIDATES}; all by default.")
@@ -91,7 +92,7 @@ public final class Programs implements Callable<Integer> {
                 killLeaderAndFollowers(fleet, nodes, kills);
             }
             finishPrograms();
-            // A node that has ended by itself must not go unnoticed.
+            // Detect a node that has exited by itself.
             awaitNodes(fleet);
             return report(kills) ? 0 : 1;
         } finally {
@@ -125,7 +126,8 @@ public final class Programs implements Callable<Integer> {
         }
     }
 
-    /// Asks a node that was not killed last, because it has sent the programs to their current master.
+    /// Kills the current master `kills` times. The master is looked up on a node other than the last killed one,
+    /// because such a node has directed the programs to their current master.
     private void killMasters(Fleet fleet, List<InetSocketAddress> plain, int kills) throws IOException {
         int node = 0;
         for (int kill = 0; kill < kills; kill++) {
@@ -151,7 +153,7 @@ public final class Programs implements Callable<Integer> {
         return fleet;
     }
 
-    /// Starts all nodes and returns them. The first one leads whenever it runs.
+    /// Starts all nodes and returns them. The first node in the list is the leader whenever it runs.
     private List<Integer> start(Fleet fleet) throws IOException {
         List<Integer> nodes = new ArrayList<>();
         for (int node = 0; node < fleet.size(); node++) {
@@ -180,7 +182,7 @@ public final class Programs implements Callable<Integer> {
         }
     }
 
-    /// Starts one after the other, since those of one language share an installation.
+    /// Starts the programs one after another, because programs in the same language share an installation.
     private void startPrograms(List<InetSocketAddress> nodes, Path folder) throws IOException {
         for (Program name : names.isEmpty() ? EnumSet.allOf(Program.class) : EnumSet.copyOf(names)) {
             if (name.usesSentinel() != isSentinel) {
@@ -194,7 +196,7 @@ public final class Programs implements Callable<Integer> {
         awaitAll("done", TURNS, PROGRESS_SECONDS);
     }
 
-    /// A node of Murmur stays down until every program has gone on without it.
+    /// Kills and restarts a node. A Murmur node stays down until every program has made progress without it.
     private void killAndRestart(Fleet fleet, int node) throws IOException {
         if (fleet instanceof MurmurFleet murmur) {
             // Fleet.kill suspends the process for a moment first, which a crash does not.

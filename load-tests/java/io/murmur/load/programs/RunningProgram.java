@@ -20,18 +20,19 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The processes of one program, its load balancer and its notes. After its first failure nobody waits for it.
+/// The processes of one program, with its load balancer and its notes. After the program's first failure, the drill
+/// stops waiting for it.
 final class RunningProgram implements AutoCloseable {
     private static final String COLUMNS = "%-17s %-8s %6s %7s %8s %4s %6s  %s";
     static final String HEAD =
             COLUMNS.formatted("program", "result", "done", "missing", "repeated", "cut", "errors", "library");
 
-    /// The exit code of the start script if something must be installed first.
+    /// The exit code of the start script if a prerequisite is missing.
     private static final int NOT_INSTALLED = 69;
     private static final int STEP_MILLIS = 100;
     private static final int REFUSALS_MAX = 5;
 
-    /// The workers of a Sentinel program that wait for jobs.
+    /// The number of workers that wait for jobs in a Sentinel program.
     private static final int WORKERS = 3;
 
     private final Program program;
@@ -55,12 +56,13 @@ final class RunningProgram implements AutoCloseable {
                     "SENTINELS",
                     nodes.stream().map(node -> Integer.toString(node.getPort())).collect(Collectors.joining(",")));
         }
-        // A process group of its own lets close() find workers whose parent has failed.
+        // With a separate process group, close() can find workers whose parent has failed.
         process = ServerProcess.start(
                 List.of("setsid", "load-tests/checks/redis-programs.d/start", program.toString()), environment, log);
     }
 
-    /// Without a balancer, the drill does not see connections. It then assumes that each worker has lost one.
+    /// Records that a node was killed. Without a balancer, the drill cannot see connections, and assumes that each
+    /// worker has lost one.
     void noteKill() {
         if (balancer == null) {
             boolean pops = program.delivery() == Program.Delivery.POPPED;
@@ -85,7 +87,8 @@ final class RunningProgram implements AutoCloseable {
         }
     }
 
-    /// Waits until the program has made a note `times` since the last kill. It fails if it does not.
+    /// Waits until the program has written the note `word` `times` times since the last kill. Records a failure
+    /// otherwise.
     void await(String word, int times, int seconds) throws IOException {
         if (!failures.isEmpty()
                 || holdsWithin(seconds, evidence -> evidence.sinceLastKill().count(word) >= times)) {
@@ -96,12 +99,12 @@ final class RunningProgram implements AutoCloseable {
         failures.add((isInstalled ? reason + "; the end of " + log + ":\n" : "") + process.lastWords());
     }
 
-    /// Tells the program to take no more turns. Its workers go on.
+    /// Tells the program to stop its loop. Its workers keep running.
     void stopTurns() throws IOException {
         Files.createFile(Path.of(notes + ".stop"));
     }
 
-    /// Gives the workers time for what was accepted.
+    /// Waits for the workers to finish the accepted work.
     void awaitWork(int seconds) {
         holdsWithin(seconds, evidence -> !evidence.lacksWork(program.delivery()));
     }
@@ -117,9 +120,9 @@ final class RunningProgram implements AutoCloseable {
         return true;
     }
 
-    /// Prints the row of the program, then its failures and the errors that it was answered.
+    /// Prints the program's row of the table, followed by its failures and the error replies that it got.
     ///
-    /// @return whether it has passed
+    /// @return whether the program passed
     boolean report(Consumer<String> out) {
         Evidence evidence = evidence();
         List<String> wrong = failures.isEmpty() ? evidence.violations(program.delivery()) : failures;
@@ -142,7 +145,8 @@ final class RunningProgram implements AutoCloseable {
             out.accept("    of the missing jobs the worker was sent " + evidence.dropped() + "; pops that were cut: "
                     + evidence.count("cut pop"));
         }
-        // Libraries expect two errors: for a script that they have yet to send, and for a greeting of a newer Redis.
+        // Libraries expect two errors: one for a script that they have not loaded yet, and one for a handshake
+        // command of a newer Redis.
         evidence.of("refused").stream()
                 .filter(error ->
                         !error.startsWith("NOSCRIPT") && !error.matches("(?i).*(SETINFO|MAINT_NOTIFICATIONS).*"))

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// One `redis-server` that syncs every write. It shows what the libraries do with the server they were written for.
+/// A single `redis-server` that syncs every write. It shows how the libraries behave with the server that they were
+/// written for.
 final class SingleRedis implements Fleet {
     private final int port = Ports.free(1).getFirst();
     private final Path folder;
@@ -33,7 +34,7 @@ final class SingleRedis implements Fleet {
 
     @Override
     public void start(int node) throws IOException {
-        // Redis forgets at a restart which events Spring Session has asked for.
+        // After a restart, Redis would forget which keyspace events Spring Session has enabled.
         Path settings = Files.writeString(folder.resolve("redis.conf"), """
             bind 127.0.0.1
             port %d

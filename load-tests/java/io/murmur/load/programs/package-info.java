@@ -1,5 +1,6 @@
 /// Runs the programs of `load-tests/checks/redis-programs.d` with their real libraries while nodes are killed.
-/// [Programs] is the command. Each program notes what it does in a file, and [Evidence] judges that file without
+///
+/// [Programs] is the command. Each program logs its actions as *notes* in a file. [Evidence] checks that file without
 /// asking the server.
 @NullMarked
 package io.murmur.load.programs;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/// What happens to a node, or to all of them.
+/// A fault that is injected into one node or into all nodes.
 public enum Hit {
     KILLED("killed with -9, and started again", false, Silence.ENDED),
     PAUSED("stopped (SIGSTOP), and goes on", false, Silence.SILENT),
@@ -15,13 +15,13 @@ public enum Hit {
     DEAF("is heard, and hears nobody", true, Silence.SILENT),
     ALL_KILLED("all nodes killed at once, and started again", false, Silence.EVERYWHERE);
 
-    /// How others notice it, which decides how long they may have to wait.
+    /// How the other nodes notice the fault, which determines how long their clients may have to wait.
     enum Silence {
-        /// Connections are closed.
+        /// The node's connections are closed.
         ENDED,
-        /// Connections stay open, and no answer comes.
+        /// The node's connections stay open, but it does not reply.
         SILENT,
-        /// There are no others.
+        /// The fault affects all nodes, so no other node can notice it.
         EVERYWHERE
     }
 
@@ -35,17 +35,17 @@ public enum Hit {
         this.silence = silence;
     }
 
-    /// Its name on the command line and in reports.
+    /// Returns the name on the command line and in reports.
     String shownName() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /// In words.
+    /// Returns a description for reports.
     public String what() {
         return what;
     }
 
-    /// Whether it needs a network of its own for each node.
+    /// Returns whether the fault needs a separate network namespace for each node.
     boolean needsNetwork() {
         return needsNetwork;
     }
@@ -54,7 +54,7 @@ public enum Hit {
         return silence;
     }
 
-    /// The hits with these names.
+    /// Returns the faults with these names.
     ///
     /// @throws IllegalArgumentException if a name is unknown
     static List<Hit> named(List<String> names) {

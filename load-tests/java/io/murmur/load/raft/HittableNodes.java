@@ -11,18 +11,19 @@ import java.util.Set;
 import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// The nodes, and how each [Hit] is carried out on them.
+/// Injects each kind of [Hit] into the nodes of a cluster, and heals it.
 ///
-/// @param pids the process of a node
-/// @param network null where nodes share that of the machine, so that it cannot be cut
+/// @param pids returns the process id of a node
+/// @param network null if the nodes share the machine's network, which cannot be partitioned
 public record HittableNodes(
         Fleet fleet, IntToLongFunction pids, @Nullable Network network) {
 
-    /// Begins a fault of these nodes.
+    /// Injects a fault into these nodes.
     public void begin(Hit hit, Set<Integer> nodes) throws IOException {
         switch (hit) {
             case KILLED, ALL_KILLED -> {
-                // The fleet stops a process before it kills it, and a stopped node is silent for others.
+                // Kill the process directly. The fleet would suspend it first, and other nodes would see that as
+                // silence.
                 nodes.forEach(
                         node -> ProcessHandle.of(pids.applyAsLong(node)).ifPresent(ProcessHandle::destroyForcibly));
                 nodes.parallelStream().forEach(fleet::kill);
@@ -40,7 +41,7 @@ public record HittableNodes(
         }
     }
 
-    /// Ends the fault. Nodes that were killed are started.
+    /// Heals the fault, and restarts the nodes that were killed.
     public void end(Hit hit, Set<Integer> nodes) throws IOException {
         switch (hit) {
             case KILLED, ALL_KILLED -> {
@@ -53,9 +54,9 @@ public record HittableNodes(
         }
     }
 
-    /// Starts nodes again that have ended by themselves.
+    /// Restarts the nodes that have exited by themselves.
     ///
-    /// @return a sentence for each, with the last error in its log
+    /// @return one message for each such node, with the last error in its log
     List<String> startEnded() throws IOException {
         List<String> ended = new ArrayList<>();
         for (int node = 0; node < fleet.size(); node++) {
@@ -77,7 +78,7 @@ public record HittableNodes(
         for (int node : nodes) {
             long pid = pids.applyAsLong(node);
             if (pid <= 0) {
-                // For "kill", other numbers stand for groups of processes.
+                // "kill" would interpret zero or a negative number as a process group.
                 throw new IOException("node " + node + " was never started");
             }
             Commands.succeed("kill -" + name + " " + pid);

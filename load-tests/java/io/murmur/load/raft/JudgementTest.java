@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// What is concluded from answers, marks and waits. Times are small numbers.
+/// Tests how the drill evaluates replies, appended marks and waiting times. Times are small numbers.
 final class JudgementTest {
 
     private static final Outcome OPEN = new Outcome.Unanswered();

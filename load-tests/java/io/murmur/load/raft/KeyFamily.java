@@ -4,13 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Three keys, which with `raft` may be in one transaction. Families have no key in common, so each has a
-/// history of its own.
+/// A group of three keys, which may be used in one transaction with `raft`. Families have no key in common, so each
+/// family has its own history.
 ///
-/// @param prefix of its keys, which decides their namespace
+/// @param prefix the prefix of the keys, which determines their namespace
 record KeyFamily(Protocol protocol, String prefix) {
 
-    /// The default namespace keeps its keys together, so that `CLUSTER SLOTS` names its leader.
+    /// The settings of the namespaces. The default namespace has a single Raft group, so that `CLUSTER SLOTS` names
+    /// its leader.
     static final String SETTINGS = """
         murmur.namespaces {
           default { protocol = raft }
@@ -20,13 +21,14 @@ record KeyFamily(Protocol protocol, String prefix) {
         """;
 
     private static final int TOGETHER = 2;
-    /// More, since each has a leader of its own.
+    /// The number of families in the spread namespace. It is higher, because each family has its own leader.
     private static final int SPREAD = 4;
 
-    /// Their keys have no hash tag, so that each node is the usual proposer of some.
+    /// The number of families in the `paxos` namespace. Their keys have no hash tag, so that each node is the usual
+    /// proposer for some keys.
     private static final int PAXOS = 6;
 
-    /// New families for one stage of a drill, in all namespaces.
+    /// Returns new families in all namespaces, for one stage of the drill.
     static List<KeyFamily> of(int stage) {
         List<KeyFamily> families = new ArrayList<>();
         for (int i = 0; i < TOGETHER; i++) {
@@ -41,17 +43,17 @@ record KeyFamily(Protocol protocol, String prefix) {
         return families;
     }
 
-    /// Holds a text that is set, extended and deleted.
+    /// Returns the key of a string that is set, appended to and deleted.
     String text() {
         return prefix + "text";
     }
 
-    /// Holds a number that is incremented and deleted.
+    /// Returns the key of a number that is incremented and deleted.
     String count() {
         return prefix + "count";
     }
 
-    /// Holds the marks of all that was appended to it, and is never deleted ([Marks]).
+    /// Returns the key that collects all appended marks and is never deleted ([Marks]).
     String marks() {
         return prefix + "marks";
     }

@@ -7,19 +7,19 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 
-/// Finds the node that leads the default namespace whenever it can.
+/// Finds the preferred leader of the default namespace, which is the node that leads whenever it can.
 public final class Leader {
 
     private Leader() {}
 
     private static final int SLOTS = 16_384;
 
-    /// The leader of the first slot, and so of a namespace that keeps its keys together.
+    /// Returns the leader of the first slot. In a namespace with a single Raft group, this node leads all keys.
     public static int of(Fleet fleet) throws IOException {
         return ofSlots(fleet)[0];
     }
 
-    /// The leader of each slot.
+    /// Returns the leader of each slot.
     public static int[] ofSlots(Fleet fleet) throws IOException {
         Reply slots;
         try (RespClient client = new RespClient(fleet.address(0), RecordingClient.TIMEOUT_MILLIS)) {
@@ -31,7 +31,7 @@ public final class Leader {
         }
         int[] leaders = new int[SLOTS];
         for (Reply one : ranges) {
-            // A range of slots is its beginning, its end, and then the nodes, of which the first one leads.
+            // A slot range consists of its start, its end, and its nodes. The first node is the leader.
             if (one instanceof Reply.Listing(var range) && range.get(2) instanceof Reply.Listing(var node)) {
                 Arrays.fill(leaders, numberOf(range.get(0)), numberOf(range.get(1)) + 1, placeOf(node, fleet));
             }

@@ -8,12 +8,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Compares the marks that clients have appended to a key with those that its last read has shown. So it is known
-/// how many operations were lost or done twice, where the checker only shows that there is no order.
+/// Compares the unique marks that clients have appended to a key with the marks in its last read. This shows how many
+/// operations were lost or applied twice. The linearizability checker shows only that no valid order exists.
 ///
-/// @param lost acknowledged before that read, and not there
-/// @param twice there more than once
-/// @param refused there, though their client was told that nothing was done
+/// @param lost the marks that were acknowledged before that read, but are missing
+/// @param twice the marks that are present more than once
+/// @param refused the marks that are present, although their client was told that the command was not executed
 record Marks(int lost, int twice, int refused) {
 
     /// The last character of each mark.
@@ -21,7 +21,7 @@ record Marks(int lost, int twice, int refused) {
 
     static final Marks NONE = new Marks(0, 0, 0);
 
-    /// @param key to which marks were appended, and that nobody changed otherwise
+    /// @param key a key that was changed only by appending marks
     static Marks of(String key, List<Operation> history) {
         return history.stream()
                 .filter(operation -> isRead(operation, key))

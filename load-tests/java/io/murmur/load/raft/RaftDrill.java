@@ -13,7 +13,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Carries out one hit after the other under load. In the end, all keys of all stages are read again.
+/// Injects one fault after another under load. Each fault is a [Stage] with its own keys. At the end, the keys of all
+/// stages are read again.
 final class RaftDrill {
 
     private static final double NANOS = 1e9;
@@ -25,7 +26,7 @@ final class RaftDrill {
     private final Readers readers;
     private final List<Stage> stages = new ArrayList<>();
 
-    /// @param folder for the histories
+    /// @param folder the directory for the histories
     RaftDrill(HittableNodes nodes, RaftPlan plan, Path folder, Consumer<String> progress) throws IOException {
         this.nodes = nodes;
         this.plan = plan;
@@ -36,7 +37,7 @@ final class RaftDrill {
 
     /// Starts all nodes and waits until each of them serves.
     ///
-    /// @throws IOException if one does not
+    /// @throws IOException if a node does not serve in time
     void begin() throws IOException {
         for (int node : all()) {
             nodes.fleet().start(node);
@@ -67,10 +68,10 @@ final class RaftDrill {
         return IntStream.range(0, nodes.fleet().size()).boxed().collect(Collectors.toSet());
     }
 
-    /// Waits until all nodes serve again. Those that have ended by themselves are started once more.
+    /// Waits until all nodes serve again. Nodes that have exited by themselves are restarted.
     ///
-    /// @param faults where it tells what was wrong
-    /// @return whether all serve now
+    /// @param faults receives a message for each problem
+    /// @return whether all nodes serve
     private boolean awaitService(List<String> faults) throws IOException {
         if (readers.awaitService()) {
             return true;
@@ -81,10 +82,10 @@ final class RaftDrill {
         return !ended.isEmpty() && readers.awaitService();
     }
 
-    /// Carries out a hit.
+    /// Injects and heals one fault.
     ///
-    /// @param node that is hit, unless all are
-    /// @return whether all nodes serve afterwards; if not, further hits would show nothing new
+    /// @param node the affected node, unless the fault affects all nodes
+    /// @return whether all nodes serve afterwards. If they do not, further faults would show nothing new
     boolean run(Hit hit, int node) throws IOException {
         int number = stages.size() + 1;
         Set<Integer> victims = hit == Hit.ALL_KILLED ? all() : Set.of(node);
@@ -133,7 +134,7 @@ final class RaftDrill {
         }
     }
 
-    /// The file of a stage's history.
+    /// Returns the file for a stage's history.
     Path fileOf(Stage stage) {
         return folder.resolve(stage.name() + ".jsonl");
     }
@@ -143,7 +144,7 @@ final class RaftDrill {
                 fileOf(stage), stage.history().stream().map(Recorded::operation).toList());
     }
 
-    /// Reads everything once more, since a later hit may have undone what an earlier stage has shown.
+    /// Reads all keys again, because a later fault may have undone the writes of an earlier stage.
     List<Stage> finish() throws IOException {
         for (Stage stage : stages) {
             readers.read(stage, "end");

@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the whole drill against a store in memory. It must detect each [Lie], and report no fault of a correct
-/// store.
+/// Runs the whole drill against a fake in-memory store. The drill must detect each deliberate bug ([Lie]), and must
+/// pass a correct store.
 @Timeout(60)
 final class RaftDrillTest {
 
-    /// Without limits of time, which a busy machine might break.
+    /// A plan without limits on waiting times, because a busy machine might exceed them.
     private static final RaftPlan QUICK = new RaftPlan(2, 500, 150, 100, 20_000, 0, 0, 0);
 
     @TempDir

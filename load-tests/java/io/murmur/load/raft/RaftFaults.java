@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The command line of the drill for `raft` and `paxos` namespaces.
+/// The command `load-tests/run raft-faults`, which injects faults into `raft` and `paxos` namespaces.
 @Command(
         name = "load-tests/run raft-faults",
         mixinStandardHelpOptions = true,
@@ -92,7 +92,7 @@ public final class RaftFaults implements Callable<Integer> {
         this.hasNetworks = hasNetworks;
     }
 
-    /// Runs the drill in an [Enclosure] if there can be one.
+    /// Runs the drill, in an [Enclosure] of private Linux namespaces if the machine allows it.
     public static void main(String[] arguments) throws IOException {
         String obstacle = Enclosure.obstacle();
         if (!obstacle.isEmpty()) {
@@ -152,7 +152,7 @@ public final class RaftFaults implements Callable<Integer> {
         }
     }
 
-    /// Hits one node after the other, beginning with the leader.
+    /// Injects a fault into one node after another, beginning with the leader.
     ///
     /// @return whether all nodes serve afterwards
     private boolean hitNodes(RaftDrill drill, Hit hit, int leader) throws IOException {

@@ -1,15 +1,15 @@
 package io.murmur.load.raft;
 
-/// The parameters of a drill.
+/// The parameters of the drill for `raft` and `paxos`.
 ///
-/// @param clientsPerNode how many clients each node has for each protocol
-/// @param thinkMicros pause of a client between steps, on average
-/// @param steadyMillis load before and after a hit
-/// @param hitMillis how long a hit lasts
-/// @param readyMillis limit for all nodes to serve again, and for all reads afterwards
-/// @param endedMillis how long `raft` clients of other nodes may wait when a process ends; 0 for any time
-/// @param silentMillis the same when a node falls silent
-/// @param paxosMillis the same for `paxos` clients, in both cases
+/// @param clientsPerNode the number of clients of each protocol on each node
+/// @param thinkMicros a client's average pause between steps
+/// @param steadyMillis how long the load runs before and after a fault
+/// @param hitMillis how long a fault lasts
+/// @param readyMillis the timeout for all nodes to serve again, and for the reads afterwards
+/// @param endedMillis how long `raft` clients of other nodes may wait when a process exits, or 0 for no limit
+/// @param silentMillis how long these clients may wait when a node stops replying, or 0 for no limit
+/// @param paxosMillis how long `paxos` clients may wait in both cases, or 0 for no limit
 record RaftPlan(
         int clientsPerNode,
         int thinkMicros,
@@ -24,7 +24,7 @@ record RaftPlan(
     private static final int THINK_MICROS_MIN = 100;
     private static final long HIT_MILLIS_MAX = 60_000;
 
-    /// @throws IllegalArgumentException if it would load the machine for too long, or with too much
+    /// @throws IllegalArgumentException if the load would be too long or too heavy for the machine
     RaftPlan {
         require(clientsPerNode > 0 && clientsPerNode <= CLIENTS_MAX, "a node has 1 to " + CLIENTS_MAX + " clients");
         require(thinkMicros >= THINK_MICROS_MIN, "clients pause for " + THINK_MICROS_MIN + " microseconds at least");
@@ -39,7 +39,7 @@ record RaftPlan(
         }
     }
 
-    /// How long clients of other nodes may wait; 0 for any time.
+    /// Returns how long clients of other nodes may wait, or 0 for no limit.
     long waitMillisMax(Hit hit, Protocol protocol) {
         return switch (hit.silence()) {
             case ENDED -> protocol == Protocol.PAXOS ? paxosMillis : endedMillis;

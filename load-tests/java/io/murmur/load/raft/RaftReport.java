@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/// The report of a drill: a line for each kind of hit and protocol, and what was broken.
+/// The report of the drill. It has a line for each kind of fault and protocol, followed by the violations.
 record RaftReport(List<Stage> stages, List<StageResult> results) {
 
     private static final double NANOS = 1e9;
@@ -31,12 +31,12 @@ record RaftReport(List<Stage> stages, List<StageResult> results) {
                 && results.stream().allMatch(result -> result.broken().isEmpty());
     }
 
-    /// Whether all histories were judged.
+    /// Returns whether the checker reached a verdict on all histories.
     boolean isDecided() {
         return results.stream().allMatch(result -> result.undecided() == 0);
     }
 
-    /// @param folder of the histories, to show how to check one again
+    /// @param folder the directory of the histories, for the printed command that checks a history again
     List<String> lines(String folder) {
         List<String> lines = new ArrayList<>();
         lines.add(String.format(

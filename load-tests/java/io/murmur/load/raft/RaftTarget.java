@@ -47,7 +47,7 @@ public final class RaftTarget implements Target {
         return nodes.addresses();
     }
 
-    /// The plain port of the leader.
+    /// Returns the address of the leader's plain port.
     @Override
     public InetSocketAddress primary() throws IOException {
         return Ports.loopback(plainPorts.get(Leader.of(fleet)));

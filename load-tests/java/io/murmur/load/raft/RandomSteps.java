@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// Draws what a client does. Everything written is written only once in a run, so that a read shows whose write it
-/// has seen.
+/// Draws the random steps of a client. Each value is written only once in a run, so that a read identifies the write
+/// that it has seen.
 final class RandomSteps {
 
     private static final int TRANSACTION_PERCENT = 12;
@@ -53,7 +53,7 @@ final class RandomSteps {
             case 11, 12, 13 -> List.of("INCR", family.count());
             case 14 -> List.of("GET", family.count());
             case 15 -> List.of(random.nextBoolean() ? "GETDEL" : "DEL", family.count());
-            // Its answer is short, while reads of the same key become long.
+            // The reply to APPEND stays short, while reads of the same key grow long.
             case 16, 17, 18 -> List.of("APPEND", family.marks(), mark());
             default -> List.of(random.nextInt(4) == 0 ? "GET" : "STRLEN", family.marks());
         };

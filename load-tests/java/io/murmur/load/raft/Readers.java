@@ -8,7 +8,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/// Does something through all nodes at once, and again until it is served.
+/// Runs commands through all nodes at once, and retries them until they are served.
 final class Readers {
 
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -16,7 +16,7 @@ final class Readers {
     private final Fleet fleet;
     private final long patienceMillis;
 
-    /// @param patienceMillis limit for all that is done through one node
+    /// @param patienceMillis the total timeout for all commands through one node
     Readers(Fleet fleet, long patienceMillis) {
         this.fleet = fleet;
         this.patienceMillis = patienceMillis;
@@ -24,7 +24,7 @@ final class Readers {
 
     /// Waits until each node serves writes in all namespaces.
     ///
-    /// @return whether that was within the limit
+    /// @return false on timeout
     boolean awaitService() {
         List<Step> probes = KeyFamily.of(0).stream()
                 .map(family -> new Step(family, null, false, List.of(List.of("SET", family.text(), "probe"))))
@@ -33,9 +33,9 @@ final class Readers {
                 .noneMatch(client -> client.waits().size() < probes.size());
     }
 
-    /// Reads all keys of a stage through every node, and adds the reads to its history.
+    /// Reads all keys of a stage through every node, and adds the reads to the stage's history.
     ///
-    /// @param pass tells one reading from another
+    /// @param pass a name that distinguishes this pass from others
     void read(Stage stage, String pass) {
         List<Step> reads = stage.families().stream()
                 .flatMap(family ->
@@ -52,10 +52,10 @@ final class Readers {
         }
     }
 
-    /// One client of each node, after it has carried out all steps or its time was up.
+    /// Runs the steps with one client for each node. Returns the clients when they have finished or timed out.
     private List<RecordingClient> clientsOf(String name, List<Step> steps) {
         List<RecordingClient> clients = new ArrayList<>();
-        // Not the common pool: whoever interrupts the drill needs that to kill the nodes.
+        // Do not use the common pool. When the drill is interrupted, that pool is needed to kill the nodes.
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int node = 0; node < fleet.size(); node++) {
                 RecordingClient client = new RecordingClient(name + "." + node, node, fleet.address(node));

@@ -2,5 +2,5 @@ package io.murmur.load.raft;
 
 import io.murmur.linear.Operation;
 
-/// An operation of a history, with the keys that it concerned.
+/// An operation of a history, with the family of the keys that it used.
 record Recorded(KeyFamily family, Operation operation) {}

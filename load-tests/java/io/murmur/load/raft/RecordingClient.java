@@ -13,14 +13,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// A client of one node that records what it does and what it is told. It has one connection at a time. What must not
-/// happen twice it repeats with `KV.ONCE` until it is answered, nothing else. For one thread.
+/// A client of one node that records its commands and their replies. It has one connection at a time. Not
+/// thread-safe.
+///
+/// A command that must not be applied twice is retried with `KV.ONCE` until it gets a reply. Other commands are never
+/// retried.
 final class RecordingClient implements AutoCloseable {
 
-    /// More than `murmur.redis.command-timeout`, after which a node itself tells what it knows of a command.
+    /// The client's timeout. It is longer than `murmur.redis.command-timeout`, after which the node itself reports
+    /// the outcome of a command.
     static final int TIMEOUT_MILLIS = 6_000;
 
-    /// An `EXEC` of which nothing was done.
+    /// The error code of an `EXEC` that executed nothing.
     private static final String ABORTED = "EXECABORT";
 
     private final String name;
@@ -36,7 +40,7 @@ final class RecordingClient implements AutoCloseable {
     private @Nullable Repeated repeated;
     private int ids;
 
-    /// A command that was sent under an id, and has no answer yet.
+    /// A command that was sent with an operation id, and has no reply yet.
     private record Repeated(Step step, String id, long sentNanos) {}
 
     RecordingClient(String name, int node, InetSocketAddress address) {
@@ -53,19 +57,19 @@ final class RecordingClient implements AutoCloseable {
         return waits;
     }
 
-    /// What it was told and no history shows, a sentence each.
+    /// Returns one message for each wrong reply that the history does not show.
     List<String> faults() {
         return faults;
     }
 
-    /// How often each error occurred, by its first word.
+    /// Returns how often each error code occurred.
     Map<String, Integer> errors() {
         return errors;
     }
 
-    /// Carries out a step, or an earlier one that was not answered.
+    /// Executes a step, or retries an earlier step that got no reply.
     ///
-    /// @return whether it was served, be it that a watched key had changed
+    /// @return whether the step was served. A transaction that was aborted by a watched key counts as served
     boolean carryOut(Step next) {
         Step step = repeated == null ? next : repeated.step();
         if (!isWaiting) {
@@ -77,7 +81,7 @@ final class RecordingClient implements AutoCloseable {
             connect();
             isServed = isServed(step.watched() == null ? ask(step) : askWatching(step, step.watched()));
         } catch (IOException e) {
-            // What was under way is recorded without an answer. The next step needs another connection.
+            // The command in flight is recorded without a reply. The next step needs a new connection.
             errors.merge(connection == null ? "no connection" : "no answer", 1, Integer::sum);
             close();
         }
@@ -121,7 +125,7 @@ final class RecordingClient implements AutoCloseable {
         if (isServed(reply)) {
             recordRepeated(current, new Outcome.Answered(System.nanoTime(), reply));
         } else if (reply instanceof Reply.Failure failure) {
-            // An earlier attempt may have been carried out, whatever this one was told.
+            // An earlier attempt may have been executed, whatever the reply to this attempt says.
             errors.merge(failure.code(), 1, Integer::sum);
         }
         return reply;
@@ -153,7 +157,7 @@ final class RecordingClient implements AutoCloseable {
         }
     }
 
-    /// What an answer says about an operation.
+    /// Derives the outcome of an operation from its reply.
     static Outcome outcomeOf(Reply reply, boolean isWatching, long nanos) {
         boolean hasWatchedKeyChanged = isWatching && (reply.equals(Replies.NO_LISTING) || reply.equals(Replies.NULL));
         if (isUnknown(reply)) {
@@ -170,7 +174,8 @@ final class RecordingClient implements AutoCloseable {
         return reply instanceof Reply.Failure failure && failure.code().equals("UNKNOWN");
     }
 
-    /// Errors such as that of `INCR` on a text are answers, which the checker judges.
+    /// Returns whether a reply is a rejection. Errors such as that of `INCR` on a non-numeric string are regular
+    /// replies, which the checker verifies.
     private static boolean isRefusal(Reply reply) {
         return reply instanceof Reply.Failure failure
                 && (failure.code().equals(ABORTED) || new RespClient.RefusedException(failure.code()).isFinal());
@@ -185,9 +190,9 @@ final class RecordingClient implements AutoCloseable {
         return connected;
     }
 
-    /// Sends everything at once, as clients do.
+    /// Sends all commands as one pipeline, as real clients do.
     ///
-    /// @return the answer to the only command, or to `EXEC`
+    /// @return the reply to the single command, or to `EXEC`
     private Reply exchange(boolean isTransaction, List<List<String>> commands) throws IOException {
         RespClient connected = connect();
         List<List<String>> sent = new ArrayList<>(commands);
@@ -202,7 +207,7 @@ final class RecordingClient implements AutoCloseable {
         return connected.answer();
     }
 
-    /// Ends the connection. A wait that had no end yet ends now.
+    /// Closes the connection, and ends the current waiting time, if any.
     void end() {
         if (isWaiting) {
             endWait();
@@ -220,7 +225,7 @@ final class RecordingClient implements AutoCloseable {
                 connection.close();
             }
         } catch (IOException e) {
-            // No command is under way on the connection.
+            // No command is in flight on the connection, so the error does not matter.
             return;
         } finally {
             connection = null;

@@ -12,12 +12,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
-/// Clients of all nodes that carry out random steps until they are stopped. What they have recorded is read after
-/// [#stop].
+/// Clients on all nodes that execute random steps until they are stopped. Read their records only after [#stop].
 final class RecordingClients implements AutoCloseable {
 
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-    /// More than clients send in the longest stage.
+    /// A bound on the steps of a client. It exceeds the number that a client sends in the longest stage.
     private static final int STEPS_MAX = 100_000;
 
     private final List<RecordingClient> clients = new ArrayList<>();
@@ -27,9 +26,9 @@ final class RecordingClients implements AutoCloseable {
 
     /// Starts the clients.
     ///
-    /// @param stage numbers the part of the run, so that names and random steps differ
-    /// @param perNode clients of each protocol at each node
-    /// @param thinkMicros pause of a client between steps, on average
+    /// @param stage the number of the stage, which makes names and random steps differ between stages
+    /// @param perNode the number of clients of each protocol on each node
+    /// @param thinkMicros a client's average pause between steps
     RecordingClients(Fleet fleet, int stage, List<KeyFamily> families, int perNode, int thinkMicros) {
         for (int i = 0; i < Protocol.values().length * fleet.size() * perNode; i++) {
             Protocol protocol = List.of(Protocol.values()).get(i / (fleet.size() * perNode));

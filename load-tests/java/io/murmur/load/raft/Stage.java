@@ -5,15 +5,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What was seen of one hit. Its keys are used by no other stage.
+/// The observations during one fault. No other stage uses the keys of this stage.
 ///
-/// @param nodes that were hit
-/// @param fromNanos when it began
-/// @param healNanos when it ended
+/// @param nodes the affected nodes
+/// @param fromNanos when the fault began
+/// @param healNanos when the fault ended
 /// @param servedNanos when all nodes served again
-/// @param history of all clients, in any order; reads that come later are added
-/// @param errors that clients got, by their first word
-/// @param faults that no history shows, a sentence each
+/// @param history the operations of all clients, in any order. Later reads are added to it
+/// @param errors the number of client errors by error code
+/// @param faults one message for each problem that the history does not show
 record Stage(
         int number,
         Hit hit,
@@ -27,17 +27,17 @@ record Stage(
         Map<String, Integer> errors,
         List<String> faults) {
 
-    /// The longest wait of a client of another node during the hit.
+    /// Returns the longest wait of a client of an unaffected node during the fault.
     long waitNanos(Protocol protocol) {
         return Wait.longestNanos(waits.getOrDefault(protocol, List.of()), nodes, fromNanos, healNanos);
     }
 
-    /// The same after the hit.
+    /// Returns the longest wait of a client of an unaffected node after the fault.
     long laterNanos(Protocol protocol) {
         return Wait.longestNanos(waits.getOrDefault(protocol, List.of()), nodes, healNanos + 1, Long.MAX_VALUE);
     }
 
-    /// A name for its history, such as `03-cut-off-0`.
+    /// Returns a name for the stage's history, such as `03-cut-off-0`.
     String name() {
         String nodesHit = nodes.stream().sorted().map(String::valueOf).collect(Collectors.joining("-"));
         return (number < 10 ? "0" : "") + number + "-" + hit.shownName()

@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 
-/// The judgement of one protocol in a stage.
+/// The checked result of one protocol in one stage.
 ///
-/// @param answered operations
-/// @param refused operations that were certainly not carried out
-/// @param open operations without an answer
-/// @param undecided histories that the checker gave up
-/// @param waitNanos the longest time that clients of other nodes waited before the end of the hit
-/// @param laterNanos the same after it
-/// @param broken promises, a text each
+/// @param answered the number of operations with a reply
+/// @param refused the number of operations that were certainly not executed
+/// @param open the number of operations without a reply
+/// @param undecided the number of histories on which the checker reached no verdict
+/// @param waitNanos the longest wait of a client of an unaffected node before the fault ended
+/// @param laterNanos the longest such wait after the fault ended
+/// @param broken one message for each violated guarantee
 record StageResult(
         Stage stage,
         Protocol protocol,

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What a client does next.
+/// One step of a client: a single command or a transaction.
 ///
 /// @param watched a key to `WATCH` and `GET` before the transaction, whose first command reads it again; null for
 ///     none
-/// @param isTransaction whether the commands go between `MULTI` and `EXEC`
-/// @param commands the words of each
+/// @param isTransaction whether the commands are sent between `MULTI` and `EXEC`
+/// @param commands the words of each command
 record Step(KeyFamily family, @Nullable String watched, boolean isTransaction, List<List<String>> commands) {
 
     private static final Set<String> FOR_ONCE = Set.of("APPEND", "INCR");
@@ -21,7 +21,7 @@ record Step(KeyFamily family, @Nullable String watched, boolean isTransaction, L
                 .toList();
     }
 
-    /// Whether it must not happen twice and can be sent again under an id.
+    /// Returns whether the step must not be applied twice, and can be retried with an operation id.
     boolean isForOnce() {
         return !isTransaction && FOR_ONCE.contains(commands.getFirst().getFirst());
     }

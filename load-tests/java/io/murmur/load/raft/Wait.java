@@ -3,12 +3,12 @@ package io.murmur.load.raft;
 import java.util.List;
 import java.util.Set;
 
-/// The time in which a client of a node was not answered, refusals and new connections included.
+/// A period in which a client of a node was not served. It includes rejected attempts and reconnects.
 ///
-/// @param sinceNanos when it first sent something
+/// @param sinceNanos when the client sent its first attempt
 record Wait(int node, long sinceNanos, long untilNanos) {
 
-    /// The longest wait of clients whose node was not hit, of those that fell at least partly between two moments.
+    /// Returns the longest wait of a client of an unaffected node, among the waits that overlap the given interval.
     static long longestNanos(List<Wait> waits, Set<Integer> hit, long fromNanos, long untilNanos) {
         return waits.stream()
                 .filter(wait -> !hit.contains(wait.node()))

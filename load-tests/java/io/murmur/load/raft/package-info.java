@@ -1,9 +1,10 @@
-/// Tests what `raft` and `paxos` namespaces promise, with real nodes that are killed, stopped and cut off: all
-/// operations fit into one order, nothing acknowledged is lost, nothing is done twice, and clients of other nodes
-/// hardly wait.
+/// Tests the guarantees of `raft` and `paxos` namespaces on real nodes that are killed, paused and cut off
+/// (`load-tests/run raft-faults`). All operations must be linearizable, no acknowledged write may be lost, no write
+/// may be applied twice, and clients of other nodes may wait only briefly.
 ///
-/// [RaftDrill] carries out one [Hit] after the other, while [RecordingClient]s send [RandomSteps] and keep their
-/// history. [StageResult] judges it with [io.murmur.linear.LinearizabilityChecker]. Entry: [RaftFaults].
+/// Start reading at [RaftFaults]. [RaftDrill] injects one [Hit] after another, while [RecordingClient]s send
+/// [RandomSteps] and record their history. [StageResult] checks the history with
+/// [io.murmur.linear.LinearizabilityChecker].
 @NullMarked
 package io.murmur.load.raft;
 

@@ -19,8 +19,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// The command line of all load tests. Exit code 0: all guarantees were kept; 1: some were not; 2: wrong
-/// options.
+/// The command `load-tests/run full-report`, which measures the curves, runs several drills, and writes an HTML page.
+/// It exits with 0 if all guarantees held, with 1 if one was violated, and with 2 if the options are invalid.
 @Command(
         name = "load-tests/run full-report",
         mixinStandardHelpOptions = true,
@@ -28,16 +28,16 @@ import picocli.CommandLine.Option;
         description = "Measures Murmur beside other stores, runs the drills, and writes one HTML page about it.")
 public final class All implements Callable<Integer> {
 
-    /// Limit in minutes; the longest test takes about twenty.
+    /// The timeout for one drill. The longest drill takes about twenty minutes.
     private static final int DRILL_MINUTES_MAX = 45;
 
     private static final List<String> DRILLS =
             List.of("kill-test", "fault-test", "background-work", "node-catch-up", "storage-engine");
 
-    /// Options for kills without pauses in between.
+    /// The options for a short kill test, with almost no pauses between the kills.
     private static final List<String> SHORT = List.of("--steady=1", "--down=1", "--away=3", "--keys=200");
 
-    /// Limit in minutes; it takes one on a quiet machine.
+    /// The timeout for the short kill test, which takes one minute on an idle machine.
     private static final int SHORT_MINUTES_MAX = 5;
 
     private final LocalDateTime begun = LocalDateTime.now(ZoneOffset.UTC);

@@ -3,9 +3,9 @@ package io.murmur.load.report;
 import io.murmur.load.report.Curve.Step;
 import java.util.List;
 
-/// How the page shows a curve.
+/// The section of the page that presents one curve.
 ///
-/// @param says what the curve shows and how to read it
+/// @param says the text that explains what the curve shows and how to read it
 record Chapter(Curve curve, String title, String says, boolean hasReads, List<Figure> figures) {
 
     /// All chapters, in the order of the page.

@@ -2,17 +2,17 @@ package io.murmur.load.report;
 
 import java.util.List;
 
-/// One chart of the page, in the format of its script.
+/// One chart of the page, in the format that the page's JavaScript expects.
 record Chart(String title, Axis x, Axis y, List<Line> lines) {
 
-    /// @param label with the unit
-    /// @param isLogarithmic whether the scale is logarithmic; values of 0 or less are then not drawn
-    /// @param hasSteps whether measured points are marked
+    /// @param label the name of the axis, including the unit
+    /// @param isLogarithmic whether the scale is logarithmic. If so, values of 0 or less are not drawn
+    /// @param hasSteps whether the measured points are marked
     record Axis(String label, boolean isLogarithmic, boolean hasSteps) {}
 
-    /// @param store decides the colour
+    /// @param store the name of the store, which determines the colour
     record Line(String store, String name, List<Point> points) {}
 
-    /// Both coordinates are finite.
+    /// A point whose coordinates are both finite.
     record Point(double x, double y) {}
 }

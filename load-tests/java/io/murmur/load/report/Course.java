@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
-/// Measures all curves, one after the other. At each step the stores take turns.
+/// Measures all curves, one after another. The stores take turns at each step.
 ///
-/// The curve over keys comes first, since a store with a million keys cannot go back to ten thousand. The
-/// curves over connections and requests per connection show the peak of each store. Offered loads are shares
+/// The curve over the number of keys comes first, because a store with a million keys cannot go back to ten thousand.
+/// The curves over connections and over pipeline depth find each store's peak throughput. Offered loads are fractions
 /// and multiples of that peak.
 final class Course {
 
@@ -23,13 +23,16 @@ final class Course {
     private static final int USUAL_CONNECTIONS = 50;
     private static final int MANY_CONNECTIONS = 200;
     private static final int FILL_DEPTH = 16;
-    /// With a depth of 64 these are 32,000 requests, more than three nodes accept before they refuse some.
+    /// The number of connections for overload. At a depth of 64, they hold 32,000 requests, which is more than
+    /// three nodes accept before they reject some.
     private static final int FLOOD_CONNECTIONS = 500;
 
     private static final int FLOOD_DEPTH = 64;
-    /// If a store answers in any order, each request under way needs its own connection.
+    /// The number of connections for overload if a store replies in any order. Each request in flight then needs
+    /// its own connection.
     private static final int FLOOD_CONNECTIONS_ALONE = 1_000;
-    /// Few enough keys that the largest values do not fill the disk.
+    /// The number of keys for the curve over value sizes. It is small, so that the largest values do not fill the
+    /// disk.
     private static final int SIZED_KEYS = 1_000;
 
     private interface Round {
@@ -87,8 +90,7 @@ final class Course {
                         add(curve, step, target, () -> turns.measure(target, load.apply(step, target), number)));
     }
 
-    /// Reports a failed round on the page and continues with the others, so that one failure does not end the
-    /// whole run.
+    /// Runs one round and adds its result. A failed round is reported on the page, and does not end the run.
     private void add(Curve curve, Step step, Target target, Round round) throws InterruptedException {
         try {
             curves.add(curve, step, target.name(), round.run());
@@ -134,7 +136,7 @@ final class Course {
                 (step, _) -> new Scenario(step.readPercent(), false, USUAL_CONNECTIONS, (int) step.x(), 0, false));
     }
 
-    /// Each store has its own peak, and therefore its own steps.
+    /// Measures the curve over offered loads. Each store has its own peak, and therefore its own steps.
     private void overLoads(Turns turns) throws IOException, InterruptedException {
         progress.accept("--- over " + Curve.LOADS.axis().label());
         Turns.each(plan.rounds(), plan.shares(), targets, (share, target, number) -> {
@@ -144,7 +146,8 @@ final class Course {
         });
     }
 
-    /// At least 1, so that a store whose rounds all failed is measured nevertheless.
+    /// Returns a store's peak throughput. It is at least 1, so that a store is still measured if all its rounds
+    /// failed.
     private double peak(Target target, Curve... over) {
         return Math.max(1, curves.peak(target.name(), over));
     }

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 
-/// All rounds of all curves.
+/// The measurements of all rounds of all curves.
 final class Curves {
 
-    /// One round, kept as raw data for readers.
+    /// One round, which the page includes as raw data.
     record Round(Curve curve, Step step, String store, Measurement measurement) {}
 
     private final Map<Curve, Results<Step>> results = new EnumMap<>(Curve.class);
@@ -26,7 +26,7 @@ final class Curves {
         rounds.add(new Round(curve, step, store, measurement));
     }
 
-    /// @param what a sentence about a round that failed
+    /// @param what a message about a round that failed
     void addFailure(String what) {
         failures.add(what);
     }
@@ -43,7 +43,7 @@ final class Curves {
         return results.getOrDefault(curve, new Results<>());
     }
 
-    /// The most writes per second that a store has reached at a step of these curves.
+    /// Returns the highest write throughput that a store reached at any step of these curves.
     double peak(String store, Curve... over) {
         double peak = 0;
         for (Curve curve : over) {
@@ -56,8 +56,8 @@ final class Curves {
         return peak;
     }
 
-    /// The throughput of a store under the greatest overload, as a share of its highest throughput ever. Empty
-    /// if overload was not measured.
+    /// Returns a store's throughput under the greatest overload, as a fraction of its highest throughput. The
+    /// result is empty if overload was not measured.
     OptionalDouble goodputShare(String store) {
         Results<Step> floods = of(Curve.FLOODS);
         return floods.steps().stream()
@@ -68,7 +68,7 @@ final class Curves {
                 .orElse(OptionalDouble.empty());
     }
 
-    /// The medians of one figure, as a line for each store that reports it.
+    /// Returns a chart of the medians of one figure, with a line for each store that reports the figure.
     Chart chart(Curve curve, int readPercent, Figure figure) {
         Map<String, List<Chart.Point>> points = new LinkedHashMap<>();
         for (Step step : of(curve).steps()) {

@@ -70,7 +70,7 @@ final class CurvesTest {
         return new Chart.Line(store, store, List.of(points));
     }
 
-    /// A second of load.
+    /// Returns a measurement of one second of load.
     static Measurement measurement(long perSecond) {
         return new Measurement(
                 perSecond, 1, 2, 3, 4, perSecond, 0, 1_000_000_000, 5, 6, 7, perSecond, 0, 300, ClusterEffort.UNKNOWN);

@@ -9,19 +9,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/// A load test with its own pass or fail result. It runs a command of `load-tests`, as a user would.
+/// A load test that passes or fails on its own. It is started through `load-tests/run`, as a user would start it.
 ///
-/// @param minutesMax after which it is stopped
+/// @param minutesMax the time after which the command is stopped
 record Drill(String name, List<String> options, int minutesMax) {
 
     private static final int STOP_SECONDS = 30;
     private static final int EXIT_AFTER_LIMIT = -1;
 
-    /// @param text the report that it printed
+    /// @param text the report that the command printed
     record Ended(String command, int exit, String verdict, String text) {}
 
     /// @param launcher the script `load-tests/run`
-    /// @param log file for its report while it runs
+    /// @param log the file that receives the command's report
     Ended run(Path launcher, Path log) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(List.of(launcher.toString(), name));
         words.addAll(options);

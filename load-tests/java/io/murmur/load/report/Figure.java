@@ -4,9 +4,9 @@ import io.murmur.load.bench.Measurement;
 import io.murmur.load.report.Curve.Step;
 import java.util.function.ToDoubleBiFunction;
 
-/// A figure that a curve can show.
+/// A quantity that a curve can show.
 ///
-/// @param value NaN if the store does not report it
+/// @param value computes the quantity, or NaN if the store does not report it
 record Figure(String title, String unit, boolean isLogarithmic, ToDoubleBiFunction<Step, Measurement> value) {
 
     static final Figure THROUGHPUT =

@@ -3,10 +3,10 @@ package io.murmur.load.report;
 import java.util.ArrayList;
 import java.util.List;
 
-/// All results of one run: those on the page, and the raw data embedded in it.
+/// All results of one run, including the raw data that is embedded in the page.
 ///
 /// @param isResult whether the curves were measured long enough to draw conclusions
-/// @param conditions facts about machine and run, a line each
+/// @param conditions facts about the machine and the run, one per line
 record Findings(
         String title,
         boolean isResult,
@@ -16,10 +16,10 @@ record Findings(
         List<Drill.Ended> drills,
         List<Curves.Round> rounds) {
 
-    /// @param says what is shown and how to read it
+    /// @param says the text that explains what the section shows and how to read it
     record Section(String title, String says, List<Chart> charts, List<String> notes) {}
 
-    /// The curves, then the memory.
+    /// Returns a section for each curve, followed by a section about memory.
     static List<Section> sections(Curves curves, Chart memory) {
         List<Section> sections = new ArrayList<>();
         if (!curves.failures().isEmpty()) {

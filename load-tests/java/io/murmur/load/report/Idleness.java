@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// The CPU time that stores use without load.
+/// The CPU time that the stores use without load.
 ///
-/// @param cores kept busy by all nodes of a store
+/// @param cores the number of cores that all nodes of a store keep busy, by store
 record Idleness(Map<String, Double> cores) {
 
-    /// Waits for half the time first, so that the stores become idle.
+    /// Measures for `seconds`. Waits for half that time first, so that the stores become idle.
     static Idleness of(List<Target> targets, double seconds) throws IOException {
         Pause.millis((long) (seconds * 500));
         Map<String, Double> cores = new LinkedHashMap<>();

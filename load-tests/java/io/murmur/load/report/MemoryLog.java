@@ -46,7 +46,7 @@ final class MemoryLog implements AutoCloseable {
                     .points()
                     .add(new Chart.Point(minutes, mib));
         } catch (IOException e) {
-            // The process has ended. The test that uses it reports that.
+            // The process has exited. The test that uses the process reports that.
             return;
         }
     }
@@ -61,7 +61,7 @@ final class MemoryLog implements AutoCloseable {
                         .toList());
     }
 
-    /// The most memory that any node of a store has used.
+    /// Returns the highest memory use of any node of a store.
     synchronized OptionalDouble mostMib(String store) {
         return lines.values().stream()
                 .filter(line -> line.store().equals(store))

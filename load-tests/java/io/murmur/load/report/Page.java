@@ -10,8 +10,8 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Properties;
 
-/// One HTML file without external resources: the findings as JSON, the script that draws them, and uPlot for
-/// the charts.
+/// Renders the report as one self-contained HTML file. It contains the findings as JSON, the script that draws them,
+/// and the uPlot chart library.
 final class Page {
 
     private static final String CHARTS = "/META-INF/maven/org.webjars.npm/uplot/pom.properties";
@@ -19,7 +19,7 @@ final class Page {
 
     private Page() {}
 
-    /// NaN is written as a string.
+    /// Serializes the findings. NaN is written as a string.
     static String json(Findings findings) throws JsonProcessingException {
         return JSON.writeValueAsString(findings);
     }
@@ -37,7 +37,7 @@ final class Page {
                 .replace("{{findings}}", embedded(json(findings)));
     }
 
-    /// In JSON this character occurs only in strings. Its escaped form cannot end the script element.
+    /// Escapes `<`, so that the JSON cannot end the script element. In JSON, this character occurs only in strings.
     private static String embedded(String json) {
         return json.replace("<", "\\u003c");
     }

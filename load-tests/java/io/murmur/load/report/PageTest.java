@@ -62,7 +62,7 @@ final class PageTest {
                 curves.rounds());
     }
 
-    /// The content of the element as a browser reads it: everything up to the first closing tag.
+    /// Returns the element's content as a browser reads it, which is everything up to the first closing tag.
     private static JsonNode embedded(String page) throws IOException {
         int start = page.indexOf(OPENING) + OPENING.length();
         return new ObjectMapper().readTree(page.substring(start, page.indexOf(CLOSING, start)));

@@ -3,16 +3,17 @@ package io.murmur.load.report;
 import java.util.List;
 import java.util.Set;
 
-/// How much is measured.
+/// The parameters of the full report.
 ///
-/// @param curves in addition to those over connections, which show the peak that others refer to, and over keys
-/// @param keys numbers of keys, rising; all curves except the one over keys use the last number
-/// @param warmUpSeconds of each store
-/// @param rounds measured at each step, of which the median is shown
-/// @param seconds recorded time of a round
-/// @param shares offered rates, as shares of the peak
-/// @param floods offered rates, as multiples of the peak
-/// @param idleSeconds measured without load, after half as long a pause
+/// @param curves the optional curves. The curves over connections (which finds the peak) and over keys are always
+///     measured
+/// @param keys the numbers of keys, in ascending order. All other curves use the last number
+/// @param warmUpSeconds the warm-up time of each store
+/// @param rounds the number of rounds at each step. The page shows their median
+/// @param seconds the recorded time of a round
+/// @param shares the offered rates, as fractions of the peak
+/// @param floods the offered rates for overload, as multiples of the peak
+/// @param idleSeconds how long the idle stores are measured, after a pause of half that time
 record Plan(
         Set<Curve> curves,
         List<Long> keys,
@@ -44,7 +45,7 @@ record Plan(
                 60);
     }
 
-    /// A plan that takes about five minutes.
+    /// Returns a plan that takes about five minutes.
     static Plan quick(Set<Curve> curves, List<Long> keys) {
         return new Plan(
                 curves,
@@ -60,7 +61,7 @@ record Plan(
                 5);
     }
 
-    /// The size of values for all curves except the one over sizes.
+    /// Returns the size of values for all curves except the curve over sizes.
     int usualValueBytes() {
         return 100;
     }

@@ -13,7 +13,7 @@ record Promise(String text, String found, boolean isKept) {
     /// The memory limit of a node's container.
     private static final double MEMORY_MIB_MAX = 512;
 
-    /// The guarantees that this run has measured.
+    /// Returns the guarantees that this run has measured.
     static List<Promise> of(Curves curves, MemoryLog memory, Idleness idleness) {
         List<Promise> promises = new ArrayList<>();
         curves.goodputShare(OWN).ifPresent(share -> promises.add(ofOverload(share)));

@@ -1,8 +1,8 @@
-/// Runs all load tests and shows their results on one page: curves of Murmur and other stores, the resources of
-/// an idle cluster, and the results of the other load tests.
+/// Runs many load tests and shows their results on one HTML page (`load-tests/run full-report`). The page has curves
+/// for Murmur and other stores, the resource use of an idle cluster, and the results of the drills.
 ///
-/// [Course] measures the curves, [Chapter] defines which of their figures are shown, and [Page] creates the
-/// HTML. The stores take turns as in the comparison (`bench`). Entry: [All].
+/// Start reading at [All]. [Course] measures the curves, [Chapter] defines which figures are shown, and [Page]
+/// creates the HTML. The stores take turns, as in the package `bench`.
 @NullMarked
 package io.murmur.load.report;
 

@@ -9,14 +9,14 @@ public final class Commands {
 
     /// The result of a command.
     ///
-    /// @param output of both streams
+    /// @param output the combined standard output and standard error
     public record Ended(int exit, String output) {}
 
     private Commands() {}
 
-    /// Runs a command and waits for its end.
+    /// Runs a command and waits for it to exit.
     ///
-    /// @throws IOException if there is no such command
+    /// @throws IOException if the command does not exist
     public static Ended run(List<String> command) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         process.getOutputStream().close();
@@ -26,7 +26,7 @@ public final class Commands {
 
     /// Runs a command that must succeed.
     ///
-    /// @throws IOException with its output, if it fails
+    /// @throws IOException if the command fails. The message contains its output
     public static void succeed(List<String> command) throws IOException {
         Ended ended = run(command);
         if (ended.exit() != 0) {
@@ -34,7 +34,7 @@ public final class Commands {
         }
     }
 
-    /// Runs a command whose words are divided by spaces.
+    /// Runs a command that must succeed, and whose words are separated by spaces.
     public static void succeed(String command) throws IOException {
         succeed(List.of(command.split(" ", -1)));
     }

@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Separate namespaces for network, mounts and processes (`unshare`). Changes of network and mounts in it do
-/// not affect the rest of the machine, and everything in it ends with its first process.
+/// Runs a command in private Linux namespaces for network, mounts and processes (`unshare`). Changes to the network
+/// and to mounts inside an enclosure do not affect the rest of the machine. All its processes end when its first
+/// process ends.
 public final class Enclosure {
 
     private static final List<String> ENTER = List.of(
@@ -25,14 +26,14 @@ public final class Enclosure {
 
     private Enclosure() {}
 
-    /// Why this machine cannot create one; empty if it can.
+    /// Returns the reason why this machine cannot create an enclosure, or an empty string if it can.
     public static String obstacle() {
         List<String> missing = TOOLS.stream().filter(tool -> !isOnPath(tool)).toList();
         if (!missing.isEmpty()) {
             return "not installed: " + String.join(", ", missing) + " (Debian packages util-linux, iproute2, iptables)";
         }
         try {
-            // The first rule of a network loads the necessary kernel modules.
+            // The first use of iptables in a network loads the necessary kernel modules.
             Commands.Ended tried = Commands.run(
                     command(List.of("sh", "-c", "ip link add probe type bridge && iptables -w -S >/dev/null")));
             return tried.exit() == 0 ? "" : "networks of its own are not allowed here; needs root: " + tried.output();
@@ -46,13 +47,13 @@ public final class Enclosure {
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, tool)));
     }
 
-    /// The command that runs `command` inside a new enclosure.
+    /// Returns a command line that runs `command` inside a new enclosure.
     public static List<String> command(List<String> command) {
         return Stream.concat(ENTER.stream(), command.stream()).toList();
     }
 
-    /// The command that runs a main class inside a new enclosure, with the class path of this JVM and the given
-    /// heap.
+    /// Returns a command line that runs a main class inside a new enclosure, with this JVM's class path and the
+    /// given heap.
     public static List<String> java(String heap, Class<?> main, List<String> arguments) {
         List<String> java = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -65,9 +66,9 @@ public final class Enclosure {
         return command(java);
     }
 
-    /// Runs a main class as [#java] says, with the input and output of this process.
+    /// Runs the command line of [#java], with the input and output of this process.
     ///
-    /// @return its exit code
+    /// @return the exit code
     public static int run(String heap, Class<?> main, List<String> arguments) throws IOException {
         Process inside =
                 new ProcessBuilder(java(heap, main, arguments)).inheritIO().start();

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
 
-/// A fault that lasts for a while.
+/// A fault that the fault test injects and later heals.
 ///
-/// @param name on the command line and in the report
-/// @param what happens, in words
-/// @param nodesMin with fewer nodes it is the same as another fault
-/// @param groups of nodes that cannot reach each other, for a number of nodes; one group if there is no
-///     complete network partition
-/// @param sparesVictim whether the last node should serve as well as the others during the fault
-/// @param course how the fault begins and ends
+/// @param name the name on the command line and in the report
+/// @param what a description for the report
+/// @param nodesMin the minimum number of nodes. With fewer nodes, this fault would equal another one
+/// @param groups returns, for a number of nodes, the groups that cannot reach each other. There is only one group
+///     unless the network is completely partitioned
+/// @param sparesVictim whether the last node must keep serving during the fault, like the other nodes
+/// @param course the steps that inject and heal the fault
 public record Fault(
         String name,
         String what,
@@ -33,16 +33,16 @@ public record Fault(
             Pause.millis(millis);
         }
 
-        /// Ends the fault. Nodes that ended are started again.
+        /// Heals the fault, and restarts the nodes that have exited.
         void end(Scene scene) throws IOException;
     }
 
-    /// Whether two nodes cannot reach each other at all.
+    /// Returns whether two nodes cannot reach each other at all.
     public boolean separates(int one, int other, int nodes) {
         return groups.apply(nodes).stream().anyMatch(group -> group.contains(one) && !group.contains(other));
     }
 
-    /// Whether the fault is a network partition.
+    /// Returns whether the fault is a network partition.
     public boolean divides(int nodes) {
         return groups.apply(nodes).size() > 1;
     }

@@ -8,10 +8,10 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// All faults.
+/// The catalogue of all faults that the fault test can inject.
 public final class Faults {
 
-    /// Changes the scene.
+    /// A change to the nodes' network, processes, clocks or disks.
     private interface Deed {
         void to(Scene scene) throws IOException;
     }
@@ -21,7 +21,7 @@ public final class Faults {
     private static final int CLOCK_SECONDS = 30;
     private static final int SLOW_SYNC_MILLIS = 300;
     private static final int EIO = 5;
-    /// Less than `murmur.storage.reserve`.
+    /// The space that is left on a full disk. It is less than `murmur.storage.reserve`.
     private static final int LEFT_MIB = 16;
 
     private static final String FULL_DISK = "full-disk";
@@ -123,17 +123,17 @@ public final class Faults {
 
     private Faults() {}
 
-    /// Whether one of the faults needs a clock of the last node that can be shifted.
+    /// Returns whether one of the faults shifts the clock of the last node.
     public static boolean needClock(List<Fault> faults) {
         return faults.stream().anyMatch(fault -> fault.name().startsWith("clock-"));
     }
 
-    /// Whether one of the faults needs a small disk for the last node.
+    /// Returns whether one of the faults needs a small disk for the last node.
     public static boolean needSmallVolume(List<Fault> faults) {
         return faults.stream().anyMatch(fault -> fault.name().equals(FULL_DISK));
     }
 
-    /// The faults with these names.
+    /// Returns the faults with these names.
     ///
     /// @throws IllegalArgumentException if a name is unknown
     public static List<Fault> named(List<String> names) {
@@ -179,7 +179,7 @@ public final class Faults {
         }
     }
 
-    /// Each node reaches a majority, and no two nodes reach the same one.
+    /// Partitions the network so that each node reaches a majority, but no two nodes reach the same majority.
     private static void ring(Scene scene) throws IOException {
         int nodes = scene.network().nodes();
         for (int one = 0; one < nodes; one++) {
@@ -196,7 +196,7 @@ public final class Faults {
         scene.fleet().start(scene.victim());
     }
 
-    /// The node has ended by itself.
+    /// Heals the disk and restarts the node, which has exited by itself.
     private static void restart(Scene scene) throws IOException {
         scene.disks().clear();
         scene.fleet().kill(scene.victim());

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// One network namespace for each node, connected by a bridge. This process has an address on the bridge, too,
-/// and only [#silenceClients] affects the traffic of clients. A network partition drops packets silently, so that
-/// connections stay open and hang, as in a real one.
+/// Gives each node its own network namespace, and connects them with a bridge. This process also has an address on
+/// the bridge, and only [#silenceClients] affects its client traffic. A network partition drops packets silently, so
+/// connections stay open and hang, as in a real partition.
 ///
 /// Works only inside an [Enclosure]. Not thread-safe.
 public final class Network implements Site {
@@ -135,7 +135,7 @@ public final class Network implements Site {
         }
     }
 
-    /// Ends all faults of the network.
+    /// Removes all network faults.
     public void heal() throws IOException {
         for (int node = 0; node < nodes; node++) {
             at(node, "iptables -w -F INPUT");

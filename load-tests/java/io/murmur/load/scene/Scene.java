@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The nodes that faults affect, with their network, disks and clocks. Faults of a single node affect the last
-/// one, the *victim*.
+/// The nodes that faults are injected into, with their network, disks and clocks. A fault of a single node affects
+/// the last node, which is called the *victim*.
 ///
-/// @param disks faults of the disk; they affect the node whose data directory they name
-/// @param clock of the victim, if it can be shifted
+/// @param disks the disk faults, each of which affects the node whose data directory it names
+/// @param clock the victim's clock, or null if it cannot be shifted
 public record Scene(
         Network network,
         MurmurFleet fleet,
@@ -25,24 +25,24 @@ public record Scene(
         return network.nodes() - 1;
     }
 
-    /// Sends a signal to the processes of a node, for example to pause or resume them.
+    /// Sends a signal to the process of a node, for example to pause or resume it.
     ///
-    /// @param name of the signal, as for `kill`
+    /// @param name the name of the signal, as for `kill`
     public void signal(int node, String name) throws IOException {
         Commands.succeed("kill -" + name + " " + fleet.pid(node));
     }
 
-    /// Sets the behaviour of a node's disk from now on, in the commands of `diskfault.c`.
+    /// Sets the behaviour of a node's disk. `how` uses the syntax of `diskfault.c`.
     public void breakDisk(int node, String how) throws IOException {
         disks.set("path=" + fleet.dataDirectory(node) + " " + how);
     }
 
-    /// Sets the victim's clock to differ from the others' by this time.
+    /// Shifts the victim's clock by this number of seconds, relative to the other nodes.
     public void shiftClock(int seconds) throws IOException {
         Objects.requireNonNull(clock, "no clock can be shifted here").shift(seconds);
     }
 
-    /// Fills the victim's disk except for some MiB. Its data directory is a separate file system
+    /// Fills the victim's disk, except for `leaveMib`. Its data directory must be a separate file system
     /// ([#mountSmallVolume]).
     public void fillDisk(int leaveMib) throws IOException {
         Path dataDirectory = fleet.dataDirectory(victim());
@@ -51,7 +51,7 @@ public record Scene(
                 List.of("fallocate", "-l", Long.toString(bytes), ballast().toString()));
     }
 
-    /// Frees the space again.
+    /// Frees the space that [#fillDisk] has taken.
     public void emptyDisk() throws IOException {
         Files.delete(ballast());
     }

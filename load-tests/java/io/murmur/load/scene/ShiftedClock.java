@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// A site where some nodes, at first the last one, have a wall clock that can be shifted while they run
-/// (libfaketime). Their monotonic clock stays correct, as if an operator had set the clock.
+/// A [Site] that can shift the wall clock of some nodes while they run, using libfaketime. Initially it applies to
+/// the last node. The monotonic clock stays correct, as if an operator had set the time.
 public final class ShiftedClock implements Site {
 
     private static final Path LIBRARY = Path.of("/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1");
@@ -24,8 +24,8 @@ public final class ShiftedClock implements Site {
     private final String preloaded;
     private Set<Integer> shifted;
 
-    /// @param folder for the file that contains the shift
-    /// @param preloaded libraries that the environment of the nodes already preloads
+    /// @param folder the directory for the file that contains the shift
+    /// @param preloaded the libraries that the nodes' environment already preloads
     public ShiftedClock(Site site, Path folder, String preloaded) throws IOException {
         this.site = site;
         this.file = folder.resolve("clock").toAbsolutePath();
@@ -38,7 +38,7 @@ public final class ShiftedClock implements Site {
         return Files.exists(LIBRARY);
     }
 
-    /// Returns the environment for processes whose wall clock shows `time` now, and runs on from there.
+    /// Returns the environment for a process whose wall clock starts at `time` and then runs normally.
     public static Map<String, String> startingAt(Instant time) {
         long seconds = Duration.between(Instant.now(), time).toSeconds();
         return Map.of(
@@ -52,12 +52,12 @@ public final class ShiftedClock implements Site {
                 "0");
     }
 
-    /// Chooses the nodes that get the shifted clock at their next start. It slows them down.
+    /// Selects the nodes that get the shifted clock at their next start. libfaketime slows these nodes down.
     public void applyTo(Set<Integer> nodes) {
         shifted = nodes;
     }
 
-    /// Sets the difference to the machine's clock.
+    /// Sets the offset from the machine's clock.
     public void shift(int seconds) throws IOException {
         Path fresh = file.resolveSibling("clock.new");
         Files.writeString(fresh, String.format(Locale.ROOT, "%+ds%n", seconds));

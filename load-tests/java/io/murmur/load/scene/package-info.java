@@ -1,5 +1,5 @@
-/// The faults for real nodes: a network for each node, and faults of networks, processes, clocks and disks.
-/// [Enclosure] separates them from the machine's own network, mounts and processes.
+/// Injects faults into the networks, processes, clocks and disks of real nodes. Each node has its own network
+/// namespace. [Enclosure] isolates all of this from the machine's own network, mounts and processes.
 @NullMarked
 package io.murmur.load.scene;
 

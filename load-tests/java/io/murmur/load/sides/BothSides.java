@@ -14,9 +14,10 @@ import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Clients of a namespace with W = R = 1, one for each node. Nodes on every side of a network partition serve
-/// them. Each client writes its own keys, every key once. All of them also write common keys, one after the
-/// other at about the same time. Writes to these conflict if a network partition separates the nodes.
+/// Clients of a namespace with W = R = 1, one for each node. Nodes on every side of a network partition serve them.
+///
+/// Each client writes its own keys, each key once. All clients also write a sequence of shared keys, each key at
+/// about the same time. Writes to shared keys conflict if a network partition separates the nodes.
 public final class BothSides implements AutoCloseable {
 
     /// The settings of the namespaces that these tests use, for the configuration of nodes.
@@ -28,7 +29,7 @@ public final class BothSides implements AutoCloseable {
         """;
 
     private static final int PAUSE_MILLIS = 50;
-    /// One write in this many uses a common key.
+    /// One of this number of writes uses a shared key.
     private static final int COMMON_EVERY = 5;
     private static final String COMMON = "all:";
 
@@ -40,13 +41,13 @@ public final class BothSides implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private volatile boolean running = true;
 
-    /// @param stage part of the key names that distinguishes this run from others
+    /// @param stage a part of the key names that distinguishes this run from others
     public BothSides(Fleet fleet, String stage, int timeoutMillis) {
         this(fleet, "one:" + stage + ":", PAUSE_MILLIS, timeoutMillis);
     }
 
-    /// @param prefix of all keys. It begins with one of the namespaces of [#SETTINGS]
-    /// @param pauseMillis pause of a client between writes
+    /// @param prefix the prefix of all keys, which must begin with a namespace of [#SETTINGS]
+    /// @param pauseMillis a client's pause between writes
     public BothSides(Fleet fleet, String prefix, int pauseMillis, int timeoutMillis) {
         this.fleet = fleet;
         this.prefix = prefix;
@@ -93,14 +94,14 @@ public final class BothSides implements AutoCloseable {
                 return null;
             }
         } catch (IOException e) {
-            // Without an answer, the write may have taken effect.
+            // The write may have taken effect, although no reply arrived.
             isAcknowledged = false;
         }
         return new Written(key, value, node, beginNanos, System.nanoTime(), isAcknowledged);
     }
 
-    /// The writes of one node's client so far. Refused writes were certainly not carried out, so they are not
-    /// included.
+    /// Returns the writes of one node's client so far. Rejected writes are omitted, because they were certainly not
+    /// executed.
     public List<Written> of(int node) {
         List<Written> mine = written.get(node);
         synchronized (mine) {
@@ -108,9 +109,9 @@ public final class BothSides implements AutoCloseable {
         }
     }
 
-    /// The acknowledged writes of own keys that a node does not show now, a sentence each.
+    /// Returns one message for each acknowledged write to a client's own key that a node does not return.
     ///
-    /// @param millis how long to wait for an answer
+    /// @param millis the timeout for a reply
     public List<String> faults(long millis) {
         Map<String, String> expected = stop().stream()
                 .filter(write -> write.isAcknowledged() && !write.key().startsWith(prefix + COMMON))

@@ -7,13 +7,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
 
-/// Checks the writes with W = 1. After the faults, every node shows each acknowledged write, unless another
-/// write of its key may have superseded it. That other write ended after the first one began, or may still take
-/// effect, and went through a node that could know of the first. No node shows a value that was not written.
+/// Checks the writes with W = 1. After the faults, no node may return a value that was never written. Every node must
+/// return each acknowledged write, unless another write of the same key may have superseded it. That is the case if
+/// both of these hold:
 ///
-/// @param conflicts keys with several concurrent values
-/// @param acknowledged writes
-/// @param faults wrong results, a sentence each
+/// - The other write ended after the first write began, or may still take effect.
+/// - The other write went through a node that could have seen the first write.
+///
+/// @param conflicts the number of keys with several concurrent values
+/// @param acknowledged the number of acknowledged writes
+/// @param faults one message for each wrong result
 public record Divergence(int conflicts, int acknowledged, List<String> faults) {
 
     private static final int SENTENCES_MAX = 20;
@@ -22,10 +25,10 @@ public record Divergence(int conflicts, int acknowledged, List<String> faults) {
         faults = List.copyOf(faults);
     }
 
-    /// Checks the values that all nodes show.
+    /// Checks the values that all nodes return.
     ///
-    /// @param shown by node and key, the values that were read after the faults
-    /// @param mayKnow whether the second write may have known of the first
+    /// @param shown the values that were read after the faults, by node and key
+    /// @param mayKnow tests whether the second write may have seen the first
     public static Divergence of(
             List<Written> written, List<Map<String, Set<String>>> shown, BiPredicate<Written, Written> mayKnow) {
         Map<String, List<Written>> byKey = new HashMap<>();

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// Results that must be rejected, and others that must be accepted. Times are small numbers.
+/// Tests [Divergence] with results that it must reject or accept. Times are small numbers.
 final class DivergenceTest {
 
     private static final Written FIRST = new Written("k", "a", 0, 10, 20, true);

@@ -11,14 +11,14 @@ final class EachNode {
 
     private EachNode() {}
 
-    /// Returns what is wrong with one key as one node shows it.
+    /// Describes what is wrong with one key, as one node returns it.
     interface Judge {
         List<String> faults(Caller caller, String key, int node) throws IOException;
     }
 
-    /// The wrong results of all nodes, a sentence each.
+    /// Returns one message for each wrong result on any node.
     ///
-    /// @param millis how long to wait for an answer
+    /// @param millis the timeout for a reply
     static List<String> faults(Fleet fleet, long millis, Iterable<String> keys, Judge judge) {
         List<String> faults = new ArrayList<>();
         for (int node = 0; node < fleet.size(); node++) {

@@ -12,14 +12,16 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
-/// Clients that increment two counters, one client for each node. One counter is in the namespace with W = 1
-/// ([BothSides]), so both sides of a network partition increment it. The other one needs a majority. The sum
-/// must include every acknowledged increment, and may otherwise only include unanswered ones.
+/// Clients that increment two counters, with one client for each node.
+///
+/// One counter is in the namespace with W = 1 ([BothSides]), so both sides of a network partition increment it. The
+/// other counter needs a majority. A counter must include every acknowledged increment. Beyond those, it may include
+/// only increments that got no reply.
 public final class Increments implements AutoCloseable {
 
     private static final int PAUSE_MILLIS = 25;
 
-    /// How many increments of one counter were acknowledged, and how many have an unknown result.
+    /// How many increments of one counter were acknowledged, and how many have an unknown outcome.
     private record Sent(long acknowledged, long unknown) {
         Sent and(Sent other) {
             return new Sent(acknowledged + other.acknowledged, unknown + other.unknown);
@@ -37,14 +39,14 @@ public final class Increments implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private volatile boolean running = true;
 
-    /// @param stage part of the counter names that distinguishes this run from others
+    /// @param stage a part of the counter names that distinguishes this run from others
     public Increments(Fleet fleet, String stage, int timeoutMillis) {
         this(fleet, List.of("one:" + stage + ":count", stage + ":count"), PAUSE_MILLIS, timeoutMillis);
     }
 
-    /// Clients that increment other counters, in turn.
+    /// Creates clients that increment the given counters in turn.
     ///
-    /// @param pauseMillis of a client between increments
+    /// @param pauseMillis a client's pause between increments
     public Increments(Fleet fleet, List<String> keys, long pauseMillis, int timeoutMillis) {
         this.fleet = fleet;
         this.keys = keys;
@@ -79,29 +81,29 @@ public final class Increments implements AutoCloseable {
             return new Sent(0, e.isFinal() ? 0 : 1);
         } catch (IOException e) {
             errors.merge("no answer", 1, Integer::sum);
-            // Without an answer, the increment may have taken effect.
+            // The increment may have taken effect, although no reply arrived.
             return new Sent(0, 1);
         }
     }
 
-    /// Number of acknowledged increments.
+    /// Returns the number of acknowledged increments.
     public long acknowledged() {
         return sent.values().stream().mapToLong(Sent::acknowledged).sum();
     }
 
-    /// How often each error occurred, by its first word.
+    /// Returns how often each error code occurred.
     public Map<String, Integer> errors() {
         return errors;
     }
 
-    /// The wrong values that nodes show now, a sentence each.
+    /// Returns one message for each wrong counter value that a node returns.
     ///
-    /// @param millis how long to wait for an answer
+    /// @param millis the timeout for a reply
     public List<String> faults(long millis) {
         return faults(fleet, millis);
     }
 
-    /// The same for other nodes than those that took the increments.
+    /// Works like [#faults(long)], but reads from other nodes than those that received the increments.
     public List<String> faults(Fleet asked, long millis) {
         return EachNode.faults(
                 asked,

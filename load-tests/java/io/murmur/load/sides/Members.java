@@ -16,15 +16,18 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
-/// Clients that add members to three sets, one client for each node, each member once. The first set is in the
-/// namespace with W = 1 ([BothSides]), so both sides of a network partition add to it. The second is in a
-/// passive namespace. The third needs a majority, and the clients also remove members from it. A member must be
-/// there if its addition was acknowledged and no removal was requested. It must be missing if its removal was
-/// acknowledged.
+/// Clients that add unique members to three sets, with one client for each node.
+///
+/// - The first set is in the namespace with W = 1 ([BothSides]), so both sides of a network partition add to it.
+/// - The second set is in a passive namespace.
+/// - The third set needs a majority, and the clients also remove members from it.
+///
+/// A member must be present if its addition was acknowledged and no removal was requested. It must be absent if its
+/// removal was acknowledged.
 public final class Members implements AutoCloseable {
 
     private static final int PAUSE_MILLIS = 50;
-    /// A member is removed this many turns after its addition.
+    /// The number of iterations between adding a member and removing it.
     private static final int TURNS_UNTIL_REMOVAL = 20;
     private static final int REMOVED_EACH = 3;
 
@@ -45,7 +48,7 @@ public final class Members implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private volatile boolean running = true;
 
-    /// @param stage part of the set names that distinguishes this run from others
+    /// @param stage a part of the set names that distinguishes this run from others
     public Members(Fleet fleet, String stage, int timeoutMillis) {
         this.fleet = fleet;
         this.one = "one:" + stage + ":members";
@@ -100,14 +103,14 @@ public final class Members implements AutoCloseable {
         } catch (RespClient.RefusedException e) {
             of(key).put(member, e.isFinal() ? before : Fate.UNKNOWN);
         } catch (IOException e) {
-            // Without an answer, the change may have taken effect.
+            // The change may have taken effect, although no reply arrived.
             of(key).put(member, Fate.UNKNOWN);
         }
     }
 
-    /// The wrong members that nodes show now, a sentence each.
+    /// Returns one message for each wrong member that a node returns.
     ///
-    /// @param millis how long to wait for an answer
+    /// @param millis the timeout for a reply
     public List<String> faults(long millis) {
         return EachNode.faults(
                 fleet, millis, fates.keySet(), (caller, key, node) -> judge(key, caller.call("SMEMBERS", key), node));

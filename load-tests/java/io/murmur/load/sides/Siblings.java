@@ -19,8 +19,8 @@ public final class Siblings {
 
     private Siblings() {}
 
-    /// Reads every key through one node. It repeats a read until it is answered or the time is up. Keys without
-    /// an answer are missing from the result.
+    /// Reads every key through one node, and retries each read until it succeeds or times out. The result omits
+    /// keys whose read timed out.
     public static Map<String, Set<String>> read(InetSocketAddress address, List<String> keys, long patienceMillis) {
         long limitNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(patienceMillis);
         Map<String, Set<String>> found = new HashMap<>();
@@ -41,13 +41,13 @@ public final class Siblings {
                 return;
             }
         } catch (IOException e) {
-            // The read is repeated.
+            // The read will be retried.
             found.remove(key);
         }
         Pause.millis(RETRY_MILLIS);
     }
 
-    /// The values in an answer of KV.GET: the lines between "values" and "context".
+    /// Returns the values in a reply to KV.GET, which are the lines between "values" and "context".
     private static Set<String> values(String answer) {
         List<String> lines = answer.lines().toList();
         return lines.subList(lines.indexOf("values") + 1, lines.indexOf("context")).stream()

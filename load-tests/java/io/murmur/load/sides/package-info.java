@@ -1,5 +1,5 @@
-/// Writes with W = 1, which every side of a network partition accepts, and checks of their values after its end
-/// (guarantees: durability, conflicts, convergence).
+/// Makes writes with W = 1, which every side of a network partition accepts, and checks their values after the
+/// partition has healed. This covers the guarantees of durability, conflicts and convergence.
 @NullMarked
 package io.murmur.load.sides;
 

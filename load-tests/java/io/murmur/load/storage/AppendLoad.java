@@ -17,8 +17,10 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.random.RandomGenerator;
 
-/// A closed loop of threads, each with one synced append of 300 bytes to the journal under way. Prints the
-/// throughput and the cost of an append: `AppendLoad FOLDER SECONDS THREADS`. The first third is warm-up.
+/// Measures the throughput and the cost of synced journal appends. Each thread keeps one append of 300 bytes in
+/// flight. The first third of the time is a warm-up.
+///
+/// Usage: `AppendLoad FOLDER SECONDS THREADS`.
 final class AppendLoad {
 
     private static final int CONTENT_BYTES = 300;

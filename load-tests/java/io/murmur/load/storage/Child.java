@@ -7,7 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A child JVM with the heap of a node that runs one of this package's main classes. It ends with this process.
+/// A child JVM that has a node's heap size and runs one of this package's main classes. It is killed when this
+/// process exits.
 final class Child implements AutoCloseable {
 
     private final Process process;
@@ -40,7 +41,7 @@ final class Child implements AutoCloseable {
         return process.pid();
     }
 
-    /// Kills the process. Its output can still be read, while [Process#destroyForcibly] would close the stream.
+    /// Kills the process, but leaves its output readable. [Process#destroyForcibly] would close the stream.
     void kill() {
         process.toHandle().destroyForcibly();
     }

@@ -16,15 +16,17 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
-/// The process that uses the data directory: `Filler FOLDER KEYS VALUE_BYTES fill ROUNDS`, `... go-on FIRST`,
-/// or `... check ACKNOWLEDGED`. It reports each step on standard output, in a line that begins with a keyword.
+/// The child process that writes and checks the data directory. It reports each step on standard output, in a line
+/// that begins with a keyword.
+///
+/// Usage: `Filler FOLDER KEYS VALUE_BYTES`, followed by `fill ROUNDS`, `go-on FIRST` or `check ACKNOWLEDGED`.
 final class Filler {
 
     static final String READY = "ready";
     static final String ACKNOWLEDGED = "acknowledged";
 
     private static final int LANES = 8;
-    /// At most two chunks of writes are under way at once, divided among the lanes.
+    /// The number of writes in a chunk, which is divided among the lanes. At most two chunks are in flight.
     private static final int CHUNK = 512;
 
     private final Path folder;
@@ -100,14 +102,15 @@ final class Filler {
         underWay.forEach(CompletableFuture::join);
     }
 
-    /// Reports that all writes before `chunk` are durable. Only an endless run does so.
+    /// Reports that all writes before `chunk` are durable. Only an endless run reports this.
     private static void acknowledge(long chunk, long to) {
         if (to == Long.MAX_VALUE) {
             say(ACKNOWLEDGED + " " + chunk);
         }
     }
 
-    /// Reads every key and compares it with the acknowledged writes, numbers 0 to `acknowledged` - 1.
+    /// Reads every key and compares it with the acknowledged writes, which are numbered from 0 to `acknowledged` -
+    /// 1.
     private void check(long acknowledged) throws IOException {
         long[] newest = writes.newestOf(acknowledged);
         long wrong = 0;

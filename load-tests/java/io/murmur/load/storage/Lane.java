@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// Uses the data directory as a persistent lane does: it appends batches, takes snapshots at intervals, and
-/// deletes the journal before them. Not thread-safe.
+/// Imitates how a node's lane (the actor that owns a journal) uses the data directory. It appends batches, takes
+/// snapshots at intervals, and deletes the journal records before each snapshot. Not thread-safe.
 final class Lane {
 
     private static final int APPENDS_PER_SNAPSHOT = 1000;

@@ -10,7 +10,7 @@ import io.murmur.storage.RowWriter;
 import io.murmur.storage.StorableEvent;
 import java.util.List;
 
-/// The journal entry for all writes that a lane took together: one packed record, and the row of each write.
+/// The journal entry for one batch of a lane. It consists of one packed record and the row of each write.
 record LaneBatch(List<RowChange> rows) implements StorableEvent {
 
     @Override

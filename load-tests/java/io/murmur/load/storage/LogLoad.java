@@ -11,8 +11,10 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/// One thread that appends batches of 300-byte records to a log and syncs each batch: `LogLoad FOLDER SECONDS RECORDS`.
-/// The first third is warm-up.
+/// Measures synced appends to the log. One thread appends batches of 300-byte records and syncs each batch. The first
+/// third of the time is a warm-up.
+///
+/// Usage: `LogLoad FOLDER SECONDS RECORDS`.
 final class LogLoad {
 
     private static final int RECORD_BYTES = 300;

@@ -12,9 +12,11 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// The command line of the storage test. It fills a data directory, overwrites it, kills the process during
-/// writes, opens the directory again, and reports times and sizes. Exit code 0: within the limits; 1: not; 2:
-/// wrong options.
+/// The command `load-tests/run storage-engine`. It fills a data directory, overwrites the keys, kills the process
+/// during writes, reopens the directory, and reports times and sizes.
+///
+/// It exits with 0 if the results are within the limits, with 1 if they are not, and with 2 if the options are
+/// invalid.
 @Command(
         name = "load-tests/run storage-engine",
         mixinStandardHelpOptions = true,
@@ -22,7 +24,7 @@ import picocli.CommandLine.Option;
         description = "Fills and kills one data directory and measures memory, disk and time to open.")
 public final class StorageLoad implements Callable<Integer> {
 
-    /// How often each way is measured, in turns: the speed of a disk drifts.
+    /// How often each variant is measured. The variants take turns, because the speed of a disk drifts.
     private static final int APPEND_ROUNDS = 3;
     private static final List<Integer> BATCHES = List.of(1, 64);
 
@@ -121,7 +123,9 @@ public final class StorageLoad implements Callable<Integer> {
         judge(times <= diskTimesMax, "the disk holds more than " + diskTimesMax + " times the live data");
     }
 
-    /// @return how many writes were acknowledged before the kill
+    /// Continues writing, and kills the writing process.
+    ///
+    /// @return the number of writes that were acknowledged before the kill
     private long goOnUntilKilled() throws IOException, InterruptedException {
         long acknowledged = (long) (overwrites + 1) * keys;
         long first = acknowledged;
@@ -138,7 +142,7 @@ public final class StorageLoad implements Callable<Integer> {
                 writtenMib = ((acknowledged - first) * valueBytes) >> 20;
             }
             child.kill();
-            // Reads the output that the process wrote before it was killed.
+            // Read the output that the process wrote before it was killed.
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 acknowledged = numberIn(line);
             }

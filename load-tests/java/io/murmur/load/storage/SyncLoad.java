@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/// What a sync of 4 KiB takes in a file that was written over its whole length before, in one that grows, and in one
-/// that has its length but no blocks yet. They take turns, as the speed of a disk drifts.
+/// Measures how long a sync of 4 KiB takes in three files: a fully prewritten file, a growing file, and a file that
+/// has its full length but no blocks yet. The files take turns, because the speed of a disk drifts.
 final class SyncLoad {
 
     private static final int SYNCS = 1200;
@@ -22,7 +22,7 @@ final class SyncLoad {
     private final long[] nanos = new long[SYNCS];
     private final ByteBuffer page = ByteBuffer.allocateDirect(PAGE_BYTES);
 
-    /// @param first the first page that is written beforehand; all behind it are, too
+    /// @param first the first page to prewrite. All later pages are prewritten too
     private SyncLoad(Path folder, String name, int first) throws IOException {
         this.name = name;
         this.file = FileChannel.open(

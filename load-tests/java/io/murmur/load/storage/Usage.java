@@ -7,14 +7,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The memory, disk space and CPU time that a process or folder uses.
+/// Reads the memory and CPU time that a process uses, and the disk space that a directory uses.
 public final class Usage {
 
     private static final long MIB = 1L << 20;
 
     private Usage() {}
 
-    /// A line of `/proc/PID/status` in MiB: `VmRSS` is the resident memory now, `VmHWM` its maximum.
+    /// Returns a value from `/proc/PID/status` in MiB. `VmRSS` is the current resident memory, and `VmHWM` is its
+    /// peak.
     public static long memoryMib(long pid, String line) throws IOException {
         return Files.readAllLines(Path.of("/proc/" + pid + "/status")).stream()
                 .filter(found -> found.startsWith(line + ":"))
@@ -23,7 +24,8 @@ public final class Usage {
                 .orElse(-1);
     }
 
-    /// The total of a line of `/proc/PID/io`: `read_bytes` came from the disk, and `write_bytes` went to it.
+    /// Returns the sum of a value from `/proc/PID/io` over these processes: `read_bytes` for reads from disk, or
+    /// `write_bytes` for writes to disk.
     public static long diskBytes(List<Long> pids, String line) throws IOException {
         long bytes = 0;
         for (long pid : pids) {
@@ -35,7 +37,7 @@ public final class Usage {
         return bytes;
     }
 
-    /// The disk space of a folder's files, including preallocated blocks.
+    /// Returns the disk space of a directory's files, including preallocated blocks.
     public static long diskMib(Path folder) throws IOException {
         Process du = new ProcessBuilder("du", "-s", "--block-size=1", folder.toString())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
@@ -44,7 +46,7 @@ public final class Usage {
         return Long.parseLong(line.substring(0, line.indexOf('\t'))) / MIB;
     }
 
-    /// The total length of the write-ahead logs of a data directory.
+    /// Returns the total size of the write-ahead logs in a data directory.
     static long logMib(Path dataDirectory) throws IOException {
         try (Stream<Path> files = Files.list(dataDirectory.resolve("db"))) {
             List<Path> logs =
@@ -57,7 +59,7 @@ public final class Usage {
         }
     }
 
-    /// Time the process has spent on the CPU, in nanoseconds.
+    /// Returns the CPU time of this process, in nanoseconds.
     static long cpuNanos() {
         return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
     }

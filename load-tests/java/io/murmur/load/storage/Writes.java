@@ -17,9 +17,9 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/// The endless sequence of writes of a run. Key and value of write `index` follow from its number, so every
-/// process knows what another one has written. `keys` successive writes are one round, in which every key is
-/// written once.
+/// The endless sequence of writes of a run. The key and the value of a write are derived from its index, so every
+/// process knows what another process has written. The sequence consists of rounds of `keys` writes, and each round
+/// writes every key once.
 record Writes(int keys, int valueBytes) {
 
     static final int PARTITIONS = 256;
@@ -39,12 +39,11 @@ record Writes(int keys, int valueBytes) {
         return (int) ((index * STRIDE + round * 104_729) % keys);
     }
 
-    /// The newest write of each key among writes 0 to `written` - 1, by the number of the key. Any two
-    /// successive rounds contain all keys, but `keys` successive writes may not, since the order differs
+    /// Returns the index of each key's newest write among the writes 0 to `written` - 1, by key number. Any two
+    /// successive rounds contain all keys. However, `keys` successive writes may not, because the order differs
     /// between rounds.
     ///
-    /// @param written at least one round
-    /// @param written at least one round
+    /// @param written the number of writes, which must cover at least one round
     long[] newestOf(long written) {
         long[] newest = new long[keys];
         for (long index = Math.max(0, written - 2L * keys); index < written; index++) {
@@ -75,7 +74,7 @@ record Writes(int keys, int valueBytes) {
         return new Dot(ACTOR, index + 1);
     }
 
-    /// The number of the write that created `row`; -1 if there is no row.
+    /// Returns the index of the write that created `row`, or -1 if there is no row.
     long indexOf(byte @Nullable [] row) {
         if (row == null) {
             return -1;

@@ -22,7 +22,7 @@ final class WritesTest {
         assertEquals(KEYS, times.size());
     }
 
-    /// This includes ends within a round, where the last `KEYS` writes do not contain every key.
+    /// Includes sequences that end within a round, where the last `KEYS` writes do not contain every key.
     @Test
     void findsNewestWriteOfEachKey() {
         for (long written : new long[] {KEYS, 2 * KEYS, 2 * KEYS + 1, 2 * KEYS + 347, 5 * KEYS - 1}) {

@@ -6,9 +6,9 @@ import io.murmur.load.codec.RespCodec;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/// Running servers with the Redis protocol that the load test neither starts nor stops.
+/// Redis-compatible servers that are already running. The load test neither starts nor stops them.
 ///
-/// @param pids their processes, to measure CPU time; empty if unknown
+/// @param pids the servers' process ids, for measuring CPU time; empty if unknown
 public record AttachedTarget(List<InetSocketAddress> addresses, List<Long> pids) implements Target {
 
     @Override

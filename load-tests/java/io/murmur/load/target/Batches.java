@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/// Sends many elements with commands that take several, such as MSET, HSET or DEL.
+/// Sends many elements with variadic commands, such as MSET, HSET or DEL.
 public final class Batches {
 
     private static final int ELEMENTS_PER_COMMAND = 1_000;

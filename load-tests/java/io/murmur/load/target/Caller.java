@@ -5,8 +5,8 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A Redis client that connects when it is needed, and again after a connection has failed. It never repeats a
-/// command by itself. For one thread.
+/// A Redis client that connects on demand, and reconnects after a connection has failed. It never retries a command
+/// by itself. Not thread-safe.
 public final class Caller implements AutoCloseable {
 
     private final List<InetSocketAddress> addresses;
@@ -15,15 +15,15 @@ public final class Caller implements AutoCloseable {
     private int current;
     private @Nullable RespClient client;
 
-    /// @param timeoutMillis for connecting, and for each answer
+    /// @param timeoutMillis the timeout for connecting, and for each reply
     public Caller(InetSocketAddress address, int timeoutMillis) {
         this(List.of(address), List.of(), timeoutMillis);
     }
 
-    /// A client that goes on with the next address when it cannot connect to one.
+    /// Creates a client that fails over to the next address when it cannot connect.
     ///
     /// @param greeting the first command on each connection, such as AUTH; empty for none
-    /// @param timeoutMillis for connecting, and for each answer
+    /// @param timeoutMillis the timeout for connecting, and for each reply
     public Caller(List<InetSocketAddress> addresses, List<String> greeting, int timeoutMillis) {
         this.addresses = List.copyOf(addresses);
         this.greeting = List.copyOf(greeting);
@@ -32,7 +32,7 @@ public final class Caller implements AutoCloseable {
 
     /// Connects if there is no connection.
     ///
-    /// @return whether there is a connection now; without one, nothing can be sent
+    /// @return whether the client is connected, which it must be to send a command
     public boolean connect() {
         for (int tries = 0; client == null && tries < addresses.size(); tries++) {
             try {
@@ -46,7 +46,7 @@ public final class Caller implements AutoCloseable {
         return client != null;
     }
 
-    /// A server that refuses the greeting refuses the following commands, too, so their sender learns of it.
+    /// Sends the greeting. A rejection can be ignored, because the server then also rejects the following commands.
     private void greet(RespClient connected) throws IOException {
         if (!greeting.isEmpty()) {
             try {
@@ -57,10 +57,10 @@ public final class Caller implements AutoCloseable {
         }
     }
 
-    /// As [RespClient#call].
+    /// Works like [RespClient#call].
     ///
-    /// @throws RespClient.RefusedException if the answer is an error
-    /// @throws IOException if no answer came, or there is no connection ([#connect])
+    /// @throws RespClient.RefusedException if the reply is an error
+    /// @throws IOException if no reply arrived, or if there is no connection ([#connect])
     public @Nullable String call(String... words) throws IOException {
         RespClient connected = client;
         if (connected == null) {
@@ -83,7 +83,7 @@ public final class Caller implements AutoCloseable {
                 client.close();
             }
         } catch (IOException e) {
-            // No command is under way on the connection.
+            // No command is in flight on the connection, so the error does not matter.
             return;
         } finally {
             client = null;

@@ -18,10 +18,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Three etcd nodes with their default settings, except for a larger quota, since etcd keeps the history of a
-/// run.
+/// Three etcd nodes. They use the default settings, except for a larger quota, which is needed because etcd keeps the
+/// whole history of a run.
 ///
-/// Connections go to all three, as with Murmur. Followers forward puts to the leader.
+/// Clients connect to all three nodes, as with Murmur. Followers forward puts to the leader.
 public final class EtcdTarget implements Target {
 
     private static final int NODES = 3;
@@ -108,7 +108,8 @@ public final class EtcdTarget implements Target {
         return new LooseReads(codec(address, space));
     }
 
-    /// Streams are answered in any order, and the codec handles one at a time.
+    /// Returns false, because the server replies to streams in any order and the codec handles one stream at a
+    /// time.
     @Override
     public boolean answersInOrder() {
         return false;
@@ -119,7 +120,7 @@ public final class EtcdTarget implements Target {
         return EtcdCodec.VALUE_BYTES_MAX;
     }
 
-    /// Counts the syncs of its log. Those of its database happen later, in the background.
+    /// Counts only the syncs of etcd's log. The syncs of its database happen later, in the background.
     @Override
     public ClusterEffort effort() throws IOException {
         ClusterEffort all = ClusterEffort.NONE;

@@ -8,23 +8,23 @@ public interface Fleet extends AutoCloseable {
 
     int size();
 
-    /// The address of a node for clients, also while it is down.
+    /// Returns a node's address for clients, even while the node is down.
     InetSocketAddress address(int node);
 
-    /// A client of a node. It connects when it is needed.
+    /// Returns a client of a node, which connects on demand.
     ///
-    /// @param timeoutMillis for connecting, and for each answer
+    /// @param timeoutMillis the timeout for connecting, and for each reply
     default Caller caller(int node, int timeoutMillis) {
         return new Caller(address(node), timeoutMillis);
     }
 
-    /// Starts a node that is down. It returns before the node serves.
+    /// Starts a node that is down. Does not wait for the node to serve.
     void start(int node) throws IOException;
 
     /// Kills a node at once, as with SIGKILL. Does nothing if the node is down.
     void kill(int node);
 
-    /// The last output of a node, for the report of a failure.
+    /// Returns the end of a node's output, for a failure report.
     String lastWords(int node) throws IOException;
 
     /// Stops all nodes.

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// An Apache Kvrocks primary with two replicas. All sync their write-ahead log, and their caches are about as large
-/// as the default ones of Murmur.
+/// An Apache Kvrocks primary with two replicas. All three sync their write-ahead log, and their caches are about as
+/// large as Murmur's default caches.
 public final class KvrocksTarget implements Target {
 
     private static final int NODES = 3;

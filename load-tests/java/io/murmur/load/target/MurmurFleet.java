@@ -14,19 +14,20 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Murmur nodes at some [Site]. Only this class defines how a node is started: `bin/murmur node --config FILE`.
+/// Starts and stops Murmur nodes at a [Site]. This is the only class that defines how a node is started, which is
+/// with `bin/murmur node --config FILE`.
 public final class MurmurFleet implements Fleet {
 
-    /// The environment for nodes that run for seconds. The second JIT compiler would cost them more time than
-    /// it saves, and so would compiling all that the rehearsal has used. The AOT cache is mapped at its preferred
-    /// address, which saves rewriting its pointers at each start.
+    /// The environment for nodes that run for only seconds. The second JIT compiler would cost them more time than
+    /// it saves, and so would compiling all methods that the AOT training run used. The AOT cache is mapped at its
+    /// preferred address, which avoids rewriting its pointers at each start.
     public static final Map<String, String> SHORT_LIVED = Map.of(
             "MURMUR_JVM_OPTS",
             "-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1 -XX:+IgnoreUnrecognizedVMOptions"
                     + " -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
                     + " -XX:ArchiveRelocationMode=0");
 
-    /// Replicas of a key (N).
+    /// The number of replicas of a key (N).
     private static final int COPIES = 3;
 
     private final List<Path> programs;
@@ -36,21 +37,21 @@ public final class MurmurFleet implements Fleet {
     private final Site site;
     private final List<@Nullable ServerProcess> processes = new ArrayList<>();
 
-    /// Three nodes on this machine with the default settings of the load tests.
+    /// Prepares three nodes on this machine, with the default settings of the load tests.
     public MurmurFleet(Path program, Path folder, Map<String, String> environment) throws IOException {
         this(program, folder, environment, "");
     }
 
-    /// Three nodes on this machine.
+    /// Prepares three nodes on this machine, with additional settings.
     public MurmurFleet(Path program, Path folder, Map<String, String> environment, String settings) throws IOException {
         this(Site.onLoopback(3), program, folder, environment, settings);
     }
 
-    /// Writes the configurations under `folder`. It does not start the nodes.
+    /// Writes the configuration files under `folder`. Does not start the nodes.
     ///
     /// @param program the start script
-    /// @param environment for the script: heap, JVM options
-    /// @param settings of every node, in addition to the default ones
+    /// @param environment the environment variables for the script, such as the heap size and JVM options
+    /// @param settings the settings of every node, in addition to the defaults
     public MurmurFleet(Site site, Path program, Path folder, Map<String, String> environment, String settings)
             throws IOException {
         this.site = site;
@@ -82,7 +83,7 @@ public final class MurmurFleet implements Fleet {
                                 site.port(node, Site.INTERNAL),
                                 members,
                                 COPIES)
-                // Networks that a load test makes are reached by nobody else.
+                // The networks that a load test creates are private, so no other host can reach these nodes.
                 + (site.host(node).startsWith("127.") ? "" : "murmur.access.dangerously-open-to-the-network = true\n")
                 + settings;
     }
@@ -93,45 +94,45 @@ public final class MurmurFleet implements Fleet {
                 .collect(Collectors.joining(", "));
     }
 
-    /// Lets the configuration of a node list only these nodes, for its next start. If it is not among them, it asks
-    /// them to be admitted.
+    /// Sets `murmur.cluster.nodes` in a node's configuration, for its next start. If the node is not in this list,
+    /// it asks the listed nodes to admit it.
     public void list(int node, List<Integer> nodes) throws IOException {
         configure(node, "murmur.cluster.nodes = [" + listOf(nodes) + "]\n");
     }
 
-    /// Where the nodes run.
+    /// Returns the site where the nodes run.
     public Site site() {
         return site;
     }
 
-    /// The data folder of a node.
+    /// Returns the data directory of a node.
     public Path dataDirectory(int node) {
         return folder.resolve(name(node));
     }
 
-    /// The HTTP address of a node for status and metrics, such as `127.0.0.1:7380`.
+    /// Returns a node's HTTP address for status and metrics, such as `127.0.0.1:7380`.
     public String httpServer(int node) {
         return site.host(node) + ":" + site.port(node, Site.HTTP);
     }
 
-    /// The last process of a node, which may have ended; -1 if the node was never started.
+    /// Returns the id of a node's latest process, which may have exited. Returns -1 if the node was never started.
     public long pid(int node) {
         ServerProcess process = processes.get(node);
         return process == null ? -1 : process.pid();
     }
 
-    /// Whether a process of the node runs.
+    /// Returns whether the node's process is running.
     public boolean isRunning(int node) {
         ServerProcess process = processes.get(node);
         return process != null && process.isAlive();
     }
 
-    /// The configuration of a node.
+    /// Returns the configuration file of a node.
     public Path configurationFile(int node) {
         return folder.resolve(name(node) + ".conf");
     }
 
-    /// The name of a node in the cluster.
+    /// Returns the name of a node in the cluster.
     public static String name(int node) {
         return "murmur-" + node;
     }
@@ -156,16 +157,16 @@ public final class MurmurFleet implements Fleet {
         Files.writeString(configurationFile(node), more, StandardOpenOption.APPEND);
     }
 
-    /// Lets the next start of a node run another version.
+    /// Selects another version of Murmur for a node's next start.
     ///
-    /// @param program its start script
+    /// @param program the start script of that version
     public void install(int node, Path program) {
         programs.set(node, program);
     }
 
-    /// Stops a node that was started with SIGTERM, as a service does.
+    /// Stops a started node with SIGTERM, as a service manager does.
     ///
-    /// @return its exit code; that of a killed process if it did not end in time
+    /// @return the exit code, which is that of a killed process if the node did not exit in time
     public int stop(int node) {
         return Objects.requireNonNull(processes.get(node), "never started").stop();
     }
@@ -190,7 +191,7 @@ public final class MurmurFleet implements Fleet {
         }
     }
 
-    /// The processes of all started nodes, in the order of the nodes.
+    /// Returns the processes of all started nodes, in node order.
     List<ServerProcess> processes() {
         return processes.stream()
                 .filter(Objects::nonNull)
@@ -206,7 +207,7 @@ public final class MurmurFleet implements Fleet {
 
     @Override
     public void close() {
-        // All nodes stop at the same time, since a node that stops alone waits for the others.
+        // Stop all nodes at the same time, because a node that stops alone waits for the others.
         processes().parallelStream().forEach(ServerProcess::close);
     }
 }

@@ -19,35 +19,36 @@ import java.util.stream.LongStream;
 /// Three Murmur nodes with their default configuration: N=3, W=R=2, durability fsync.
 public final class MurmurTarget implements Target {
 
-    /// Enough for several clusters that start at once on two cores.
+    /// The startup timeout. It is long enough for several clusters that start at once on two cores.
     private static final int READY_SECONDS = 180;
 
     private static final int TIMEOUT_MILLIS = 2_000;
-    /// A key that no load uses, since its name has another form.
+    /// The key for readiness checks. No load uses it, because its name has a different format.
     private static final String PROBE = "ready?";
 
     private final String name;
     private final MurmurFleet fleet;
     private final Function<RespCodec, Codec> way;
 
-    /// The node that leads each slot, if clients send each key there; else empty.
+    /// The leader of each slot, if clients send each key directly to its leader. Otherwise the array is empty.
     private int[] leaders = {};
 
     private final Map<InetSocketAddress, long[]> ledKeys = new HashMap<>();
 
-    /// Uses the current build.
+    /// Starts the nodes under the name `murmur`, which stands for the current build.
     public MurmurTarget(MurmurFleet fleet) throws IOException {
         this("murmur", fleet);
     }
 
-    /// Starts all nodes and waits until each has carried out a write.
+    /// Starts all nodes and waits until each has executed a write.
     ///
-    /// @param name distinguishes this build from others
+    /// @param name the name that distinguishes this build from others
     public MurmurTarget(String name, MurmurFleet fleet) throws IOException {
         this(name, fleet, codec -> codec);
     }
 
-    /// Does the same for clients whose protocol is changed by `way`, such as by [io.murmur.load.codec.Encrypted].
+    /// Starts all nodes, for clients whose codec is wrapped by `way`, for example in
+    /// [io.murmur.load.codec.Encrypted].
     public MurmurTarget(String name, MurmurFleet fleet, Function<RespCodec, Codec> way) throws IOException {
         this.name = name;
         this.fleet = fleet;
@@ -60,7 +61,7 @@ public final class MurmurTarget implements Target {
         }
     }
 
-    /// From now on each connection uses only keys that its node leads, as clients of Redis Cluster do.
+    /// Makes each new connection use only the keys that its node leads, as Redis Cluster clients do.
     public MurmurTarget direct(int[] leadersOfSlots) {
         leaders = leadersOfSlots.clone();
         return this;

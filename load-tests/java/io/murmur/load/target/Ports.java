@@ -13,19 +13,21 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
-/// Free ports of the loopback address.
+/// Finds free ports on the loopback address.
 ///
-/// The ports are below those that the kernel assigns to clients. Otherwise a client that connects to the port
-/// of a dead server could get the same port for its own end. It would then be connected to itself, and the
-/// server could not start again. In one process no port is returned twice, since tests run in parallel and use
-/// their ports later.
+/// The ports are below the range that the kernel assigns to clients. Otherwise a client that connects to a dead
+/// server's port could get that same port for its own end. The client would then be connected to itself, and the
+/// server could not restart.
+///
+/// A process never returns the same port twice, because tests run in parallel and bind their ports later.
 public final class Ports {
 
     private static final Path CLIENT_RANGE = Path.of("/proc/sys/net/ipv4/ip_local_port_range");
     private static final int CLIENT_PORT_MIN = 32_768;
     private static final int PORT_MIN = 10_000;
 
-    /// Leaves the ports that `murmur dev` and `murmur lab` choose to them, and room for those above a base port.
+    /// The highest port. It stays clear of the ports that `murmur dev` and `murmur lab` choose, and leaves space
+    /// for the ports above a base port.
     private static final int PORT_MAX = FreePorts.FIRST - 1_000;
 
     private static final int TRIES_MAX = 1_000;
@@ -41,7 +43,8 @@ public final class Ports {
         return GIVEN.add(port);
     }
 
-    /// Different free ports. If another process takes one before it is used, the server for it does not start.
+    /// Returns distinct free ports. If another process takes a port before it is used, the server for that port
+    /// fails to start.
     public static List<Integer> free(int count) throws IOException {
         int limit = Math.min(clientPortMin(), PORT_MAX);
         List<ServerSocket> held = new ArrayList<>();

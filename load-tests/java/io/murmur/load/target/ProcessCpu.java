@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// CPU time from Linux's `/proc`, in microseconds, user and system together.
+/// Reads CPU time from Linux's `/proc`. All times are in microseconds, and include user and system time.
 ///
-/// The kernel reports ticks of 10 ms there, which is accurate enough for rounds of seconds. Source: proc(5).
+/// The kernel reports ticks of 10 ms, which is accurate enough for rounds that last seconds. Source: proc(5).
 public final class ProcessCpu {
 
     private static final long MICROS_PER_TICK = 10_000;
@@ -22,7 +22,7 @@ public final class ProcessCpu {
 
     private ProcessCpu() {}
 
-    /// The total of these processes, including threads that have ended.
+    /// Returns the total time of these processes, including threads that have ended.
     public static long ofProcesses(List<Long> pids) throws IOException {
         long micros = 0;
         for (long pid : pids) {
@@ -35,7 +35,7 @@ public final class ProcessCpu {
         return ofProcesses(List.of(ProcessHandle.current().pid()));
     }
 
-    /// The total of all cores, for all processes.
+    /// Returns the total time of all processes on all cores.
     public static long ofMachine() throws IOException {
         String[] fields = Files.readAllLines(Path.of("/proc/stat")).getFirst().split(" +", -1);
         long ticks = 0;
@@ -45,7 +45,7 @@ public final class ProcessCpu {
         return ticks * MICROS_PER_TICK;
     }
 
-    /// The time of each thread of a process, by name. Threads with the same name are added up.
+    /// Returns the time of each thread of a process, by name. Threads with the same name are added up.
     public static Map<String, Long> ofThreads(long pid) throws IOException {
         Map<String, Long> micros = new TreeMap<>();
         try (DirectoryStream<Path> tasks = Files.newDirectoryStream(Path.of("/proc/" + pid + "/task"))) {
@@ -69,7 +69,8 @@ public final class ProcessCpu {
         }
     }
 
-    /// The name of a process may contain spaces and brackets, so fields are counted from the last bracket.
+    /// Parses the CPU time from a `stat` line. The name of a process may contain spaces and parentheses, so fields
+    /// are counted from the last parenthesis.
     static long micros(String stat) {
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
         return (Long.parseLong(fields[USER_FIELD]) + Long.parseLong(fields[SYSTEM_FIELD])) * MICROS_PER_TICK;

@@ -21,9 +21,9 @@ public final class Quiet {
         await(() -> ProcessCpu.ofProcesses(pids), IDLE_CORES, secondsMax);
     }
 
-    /// Waits until `cpu` grows by at most `cores` for a quarter of a second.
+    /// Waits until the CPU use is at most `cores` for a quarter of a second.
     ///
-    /// @return false if the time was up first
+    /// @return false on timeout
     public static boolean await(Cpu cpu, double cores, double secondsMax) throws IOException {
         long untilNanos = System.nanoTime() + (long) (secondsMax * 1e9);
         while (System.nanoTime() < untilNanos) {

@@ -19,7 +19,7 @@ public final class Readiness {
 
     /// Waits until `check` returns true.
     ///
-    /// @throws IOException with the last output of `processes`, if the time is up or one of them has ended
+    /// @throws IOException on timeout, or if one of `processes` has exited. The message contains their last output
     public static void await(String what, int seconds, List<ServerProcess> processes, Check check) throws IOException {
         long limitNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         String reason = "no";

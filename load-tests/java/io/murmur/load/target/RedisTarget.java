@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A Redis primary with two replicas, which all sync every write. A write is SET and WAIT 1, a read asks the
-/// primary.
+/// A Redis primary with two replicas, all of which sync every write. A write is a SET followed by WAIT 1. A read goes
+/// to the primary.
 ///
-/// The guarantees are weaker than with a quorum: a write is not undone when WAIT times out, and no new primary
-/// is elected.
+/// The guarantees are weaker than with a quorum: a write is not undone when WAIT times out, and no new primary is
+/// elected.
 public final class RedisTarget implements Target {
 
     private static final int NODES = 3;

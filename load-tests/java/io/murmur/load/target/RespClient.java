@@ -16,16 +16,15 @@ import java.util.List;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/// A blocking Redis client for one thread, with a time limit for every step. It never repeats a command by
-/// itself.
+/// A blocking Redis client with a timeout for every step. It never retries a command by itself. Not thread-safe.
 public final class RespClient implements AutoCloseable {
 
-    /// The server answered with an error. The connection can still be used.
+    /// Thrown when the server replies with an error. The connection can still be used.
     public static final class RefusedException extends IOException {
 
         private static final long serialVersionUID = 1;
 
-        /// First words of errors after which nothing was executed (`src/docs/clients.md`, "Errors").
+        /// The error codes that mean that the command was not executed (`src/docs/clients.md`, "Errors").
         private static final List<String> NOT_EXECUTED =
                 List.of("OVERLOADED", "TRYAGAIN", "CLUSTERDOWN", "NOTSUPPORTED", "DISKFULL", "CLOCKAHEAD", "LOADING");
 
@@ -33,12 +32,12 @@ public final class RespClient implements AutoCloseable {
             super(message);
         }
 
-        /// The first word of the error.
+        /// Returns the error code, which is the first word of the error.
         public String code() {
             return String.valueOf(getMessage()).split(" ", 2)[0];
         }
 
-        /// Whether the command was certainly not executed; otherwise the result is unknown.
+        /// Returns true if the command was certainly not executed, and false if its outcome is unknown.
         public boolean isFinal() {
             String text = String.valueOf(getMessage());
             return NOT_EXECUTED.stream().anyMatch(text::startsWith);
@@ -51,7 +50,7 @@ public final class RespClient implements AutoCloseable {
     private final Socket socket = new Socket();
     private final InputStream in;
 
-    /// @param timeoutMillis for connecting, and for each answer
+    /// @param timeoutMillis the timeout for connecting, and for each reply
     public RespClient(InetSocketAddress address, int timeoutMillis) throws IOException {
         try {
             socket.setTcpNoDelay(true);
@@ -64,10 +63,10 @@ public final class RespClient implements AutoCloseable {
         }
     }
 
-    /// Sends one command and waits for its answer: text, a number as text, or null for nothing.
+    /// Sends one command and returns its reply: a string, a number as a string, or null for a nil reply.
     ///
-    /// @throws RefusedException if the answer is an error
-    /// @throws IOException if no answer came: whether the command was carried out is unknown
+    /// @throws RefusedException if the reply is an error
+    /// @throws IOException if no reply arrived, in which case the outcome is unknown
     public @Nullable String call(String... words) throws IOException {
         send(words);
         return receive();
@@ -81,7 +80,7 @@ public final class RespClient implements AutoCloseable {
         expectNext(expected, words[0]);
     }
 
-    /// As [#expect], for the oldest command without a reply.
+    /// Works like [#expect], for the oldest pending command.
     public void expectNext(Object expected, String command) throws IOException {
         String reply = receive();
         if (!expected.toString().equals(reply)) {
@@ -94,14 +93,14 @@ public final class RespClient implements AutoCloseable {
         sendAll(List.<List<String>>of(List.of(words)));
     }
 
-    /// Sends commands together without waiting. Their answers are received in the same order.
+    /// Sends several commands without waiting. Their replies arrive in the same order.
     public void sendAll(List<List<String>> commands) throws IOException {
         StringBuilder request = new StringBuilder();
         commands.forEach(words -> append(words, request));
         sendEncoded(request.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    /// Sends commands that are already in the Redis protocol, without waiting.
+    /// Sends commands that are already encoded in the Redis protocol, without waiting.
     public void sendEncoded(byte[] commands) throws IOException {
         socket.getOutputStream().write(commands);
     }
@@ -114,8 +113,7 @@ public final class RespClient implements AutoCloseable {
         }
     }
 
-    /// Waits for the answer to the oldest command without one. For a list it returns the elements, each on its
-    /// own lines.
+    /// Waits for the reply to the oldest pending command. For an array, it returns the elements on separate lines.
     public @Nullable String receive() throws IOException {
         return textOf(answer());
     }
@@ -140,7 +138,7 @@ public final class RespClient implements AutoCloseable {
         };
     }
 
-    /// As [#receive], but tells kinds of answers apart. An error is an answer, too.
+    /// Works like [#receive], but returns a typed reply. An error is returned as a reply too.
     public Reply answer() throws IOException {
         String line = line();
         String rest = line.substring(1);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// A server process that ends with this one. Its output goes to a file.
+/// A server process that is killed when this JVM exits. Its output goes to a file.
 public final class ServerProcess implements AutoCloseable {
 
     private static final int STOP_SECONDS = 12;
@@ -44,22 +44,22 @@ public final class ServerProcess implements AutoCloseable {
         return process.isAlive();
     }
 
-    /// The end of its output.
+    /// Returns the end of the process's output.
     public String lastWords() throws IOException {
         String text = Files.exists(log) ? Files.readString(log) : "";
         return text.substring(Math.max(0, text.length() - LOG_CHARACTERS));
     }
 
-    /// Kills the process with SIGKILL and waits for its end. It also kills all processes that it has started,
-    /// since a start script may be waiting for others that build or prepare the program.
+    /// Kills the process with SIGKILL and waits for it to exit. Also kills all its descendants, because a start
+    /// script may be waiting for processes that build or prepare the program.
     public void kill() {
         killAll(process.toHandle());
         process.onExit().join();
         forget();
     }
 
-    /// Sends SIGTERM. It sends SIGKILL if the process does not end in time, and to processes that a start
-    /// script leaves behind.
+    /// Sends SIGTERM. Sends SIGKILL if the process does not exit in time, and to any processes that a start script
+    /// leaves behind.
     @Override
     public void close() {
         List<ProcessHandle> started = halt(process.toHandle());
@@ -72,7 +72,7 @@ public final class ServerProcess implements AutoCloseable {
         kill();
     }
 
-    /// As [#close].
+    /// Works like [#close].
     ///
     /// @return the exit code
     public int stop() {
@@ -86,8 +86,8 @@ public final class ServerProcess implements AutoCloseable {
         started.forEach(ServerProcess::killAll);
     }
 
-    /// Stops a process (SIGSTOP), so that it starts no more processes, and returns those that it has started.
-    /// After its end they could no longer be found.
+    /// Suspends a process (SIGSTOP), so that it starts no more children, and returns its descendants. They could
+    /// not be found after the process has exited.
     private static List<ProcessHandle> halt(ProcessHandle process) {
         signal("STOP", process);
         return process.children().toList();

@@ -13,17 +13,18 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Stops servers while their start script waits for other processes, as `bin/murmur` does during a build.
+/// Tests stopping a server whose start script is waiting for other processes, as `bin/murmur` does during a build.
 final class ServerProcessTest {
 
-    /// A shell that waits for a second one, which waits for a third. The third prints a line if it is not
-    /// killed with them.
+    /// A shell that waits for a second shell, which waits for a third. The third shell prints a line unless it is
+    /// killed with the others.
     private static final String SCRIPT = "(sh -c 'sleep 20; echo left alone'; echo next) >\"$LINE\"; echo started";
 
     @TempDir
     Path folder;
 
-    /// The pipe ends without a line when all processes that could write to it have ended.
+    /// Checks that no process survives. The pipe reaches its end without a line once all processes that could write
+    /// to it have exited.
     private void assertLeavesNoProcess(Consumer<ServerProcess> end) throws IOException, InterruptedException {
         Path line = folder.resolve("line");
         assertEquals(0, new ProcessBuilder("mkfifo", line.toString()).start().waitFor());

@@ -3,31 +3,31 @@ package io.murmur.load.target;
 import java.io.IOException;
 import java.util.List;
 
-/// The machines or networks where nodes run: their addresses, and how to run a command there.
+/// The machines or networks where nodes run. It provides their addresses, and a way to run a command there.
 public interface Site {
 
-    /// The Redis server.
+    /// Selects the port of the Redis server.
     int REDIS = 0;
-    /// The HTTP server for health, status and metrics.
+    /// Selects the HTTP port for health, status and metrics.
     int HTTP = 1;
-    /// The port for other nodes.
+    /// Selects the port for other nodes.
     int INTERNAL = 2;
 
-    /// Number of nodes.
+    /// Returns the number of nodes.
     int nodes();
 
-    /// The address of a node for other nodes and for clients.
+    /// Returns a node's address for other nodes and for clients.
     String host(int node);
 
-    /// The port of one server of a node.
+    /// Returns the port of one server of a node.
     ///
     /// @param server [#REDIS], [#HTTP] or [#INTERNAL]
     int port(int node, int server);
 
-    /// The prefix of a command that runs it where the node runs.
+    /// Returns the prefix that makes a command run in the same environment as the node.
     List<String> inside(int node);
 
-    /// Nodes on free ports of the loopback address.
+    /// Returns a site with nodes on free ports of the loopback address.
     static Site onLoopback(int nodes) throws IOException {
         int servers = INTERNAL + 1;
         List<Integer> ports = Ports.free(nodes * servers);

@@ -7,18 +7,18 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/// A running cluster of some store that the generator can use.
+/// A running cluster of some store, which the load generator can send requests to.
 public interface Target extends AutoCloseable {
 
     String name();
 
-    /// One sentence for the report: version, durability, and the nodes that requests go to.
+    /// Returns one sentence for the report, with the version, the durability, and the nodes that receive requests.
     String description();
 
-    /// The addresses for connections, which use them in turn.
+    /// Returns the addresses, which are assigned to connections round-robin.
     List<InetSocketAddress> addresses();
 
-    /// The address for a client that knows only one server. It accepts writes to all keys.
+    /// Returns the address for a client that knows only one server. That server accepts writes to all keys.
     default InetSocketAddress primary() throws IOException {
         return addresses().getFirst();
     }
@@ -26,32 +26,32 @@ public interface Target extends AutoCloseable {
     /// Creates the codec of one new connection.
     Codec codec(InetSocketAddress address, KeySpace space);
 
-    /// Creates a codec whose reads may be answered by one server alone. By default it is the same.
+    /// Creates a codec whose reads may be served by a single server. The default is [#codec].
     default Codec looseCodec(InetSocketAddress address, KeySpace space) {
         return codec(address, space);
     }
 
-    /// Creates a codec that writes the very keys it is given. By default it is the same.
+    /// Creates a codec that writes exactly the keys that it is given. The default is [#codec].
     default Codec fillingCodec(InetSocketAddress address, KeySpace space) {
         return codec(address, space);
     }
 
-    /// Whether the store answers in the order of the requests, so that a connection may have several under way.
+    /// Returns whether the store replies in request order, so that a connection may pipeline requests.
     default boolean answersInOrder() {
         return true;
     }
 
-    /// The largest value the codec can write.
+    /// Returns the size of the largest value that the codec can write.
     default int valueBytesMax() {
         return KeySpace.VALUE_BYTES_MAX;
     }
 
-    /// The work of the servers since they started, as far as they report it.
+    /// Returns the work that the servers have done since they started, as far as they report it.
     default ClusterEffort effort() throws IOException {
         return ClusterEffort.UNKNOWN;
     }
 
-    /// The processes whose CPU time is measured; empty if unknown.
+    /// Returns the processes whose CPU time is measured, or an empty list if they are unknown.
     List<Long> pids();
 
     /// Stops everything that was started.

@@ -31,7 +31,7 @@ public final class Targets implements AutoCloseable {
         }
     }
 
-    /// The stores, in the order in which they were given.
+    /// Returns the stores, in the order in which they were given.
     public List<Target> all() {
         return List.copyOf(started);
     }

@@ -1,8 +1,7 @@
-/// The stores under load: clusters of three processes on this machine, which are started, killed and measured
-/// from here.
+/// Starts, kills and measures the stores under load. Each store is a cluster of three processes on this machine.
 ///
-/// Every process started here is also stopped here, even if the run is interrupted. Ports are free ones of the
-/// loopback address, and data is in a folder of the run. To add a store, implement [Target] and start it in
+/// Every process that this package starts is also stopped, even if the run is interrupted. The processes use free
+/// loopback ports, and keep their data in the run's directory. To add a store, implement [Target] and start it in
 /// `bench.Stores`.
 @NullMarked
 package io.murmur.load.target;

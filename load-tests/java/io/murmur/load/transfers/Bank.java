@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/// Accounts in a running store, and one way to transfer between them. It does not own the store.
+/// The accounts in a running store, with one method of transferring between them. A bank does not start or stop the
+/// store.
 interface Bank {
 
     long OPENING_BALANCE = 1_000_000;
@@ -17,7 +18,7 @@ interface Bank {
 
     Target store();
 
-    /// The addresses for connections, which use them in turn.
+    /// Returns the addresses, which are assigned to connections round-robin.
     List<InetSocketAddress> addresses();
 
     /// Creates the codec of a new connection. Each request is a transfer between the accounts from `draw`.
@@ -29,7 +30,7 @@ interface Bank {
     /// Reads the balances of all accounts that exist.
     List<Long> balances(int accounts) throws IOException;
 
-    /// The numbers of all accounts, in batches.
+    /// Returns the numbers of all accounts, in batches.
     static List<int[]> batches(int accounts, int size) {
         return IntStream.iterate(0, from -> from < accounts, from -> from + size)
                 .mapToObj(from ->

@@ -6,7 +6,7 @@ import io.murmur.load.target.Target;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/// Presents one shape of transfer in one bank to the generator as a store.
+/// Adapts a [Bank] and a [Shape] of transfer to the [Target] interface of the load generator.
 record BankLoad(Bank bank, Shape shape, int accounts) implements Target {
 
     @Override
@@ -36,6 +36,6 @@ record BankLoad(Bank bank, Shape shape, int accounts) implements Target {
 
     @Override
     public void close() {
-        // Several loads share the servers.
+        // The servers keep running, because several loads share them.
     }
 }

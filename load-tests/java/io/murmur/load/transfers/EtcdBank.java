@@ -16,14 +16,14 @@ import java.util.function.Supplier;
 
 /// Accounts in etcd.
 ///
-/// @param isBlind whether its clients only overwrite keys of their own, without reading or comparing
+/// @param isBlind whether the clients only overwrite separate keys, without reading or comparing them
 record EtcdBank(Target store, boolean isBlind) implements Bank {
 
     static final String NAME = "etcd";
 
     private static final int TIMEOUT_MILLIS = 30_000;
     private static final int BUFFER_BYTES = 64 * 1024;
-    /// etcd allows 128 operations in a transaction.
+    /// The number of operations per transaction. etcd allows at most 128.
     private static final int BATCH = 100;
 
     @Override

@@ -8,10 +8,11 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// A transfer in etcd, which has no increment. One transaction reads the accounts. A second one writes them if their
-/// revisions are unchanged. Otherwise it returns the current balances, and is sent again with those.
+/// A codec for transfers in etcd, which has no increment operation. One transaction reads the accounts. A second
+/// transaction writes them if their revisions are unchanged. Otherwise it returns the current balances, and is
+/// retried with these.
 ///
-/// This is the cheapest correct way. The first read need not be linearizable, because the comparison rejects stale
+/// This is the cheapest correct method. The first read need not be linearizable, because the comparison rejects stale
 /// values.
 final class EtcdTransfers implements Codec {
 

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Builds one `KV.Txn` request of etcd, and reads the answers to such requests. Source: etcd 3.4 `rpc.proto`.
+/// Builds one `KV.Txn` request for etcd, and parses the replies to such requests. Source: etcd 3.4 `rpc.proto`.
 final class EtcdTxn {
 
     private static final int VARINT = 0;
@@ -29,7 +29,7 @@ final class EtcdTxn {
         request.writeBytes(field(2, field(1, text(1, key))));
     }
 
-    /// Reads from the node that is asked, without consulting the leader. The value may be stale.
+    /// Reads from the local node, without consulting the leader. The value may be stale.
     void readLocally(String key) {
         request.writeBytes(field(2, field(1, text(1, key), number(7, 1))));
     }
@@ -48,12 +48,12 @@ final class EtcdTxn {
         out.put(request.toByteArray());
     }
 
-    /// `TxnResponse.succeeded`, which is left out if it is false.
+    /// Returns `TxnResponse.succeeded`, which the reply omits if it is false.
     static boolean hasSucceeded(ByteBuffer answer) {
         return !find(answer, 2).isEmpty();
     }
 
-    /// The accounts that a transaction has found, in the order of its reads.
+    /// Returns the accounts that a transaction has found, in the order of its reads.
     static List<Account> accounts(ByteBuffer answer) {
         List<Account> accounts = new ArrayList<>();
         for (ByteBuffer response : find(answer, 3)) {
@@ -68,7 +68,7 @@ final class EtcdTxn {
         return accounts;
     }
 
-    /// The contents of each occurrence of a field. Answers of etcd contain only varints and bytes.
+    /// Returns the contents of each occurrence of a field. etcd's replies contain only varints and bytes.
     private static List<ByteBuffer> find(ByteBuffer message, int field) {
         List<ByteBuffer> found = new ArrayList<>();
         ByteBuffer in = message.duplicate();
@@ -117,7 +117,7 @@ final class EtcdTxn {
         return head(field, VARINT, value).toByteArray();
     }
 
-    /// The tag of a field, and its value or length.
+    /// Encodes the tag of a field, followed by its value or length.
     private static ByteArrayOutputStream head(int field, int type, long value) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write((field << 3) | type);

@@ -21,10 +21,11 @@ record MurmurBank(String name, Target store, List<InetSocketAddress> addresses) 
     private static final int TIMEOUT_MILLIS = 30_000;
     private static final int ATTEMPTS = 10;
     private static final int RETRY_MILLIS = 1_000;
-    /// Keys in one MSET or MGET. Each command visits all partitions, so few large ones are fastest.
+    /// The number of keys in one MSET or MGET. Each command visits all partitions, so a few large commands are
+    /// fastest.
     private static final int BATCH = 10_000;
 
-    /// The line of a node's file that declares the namespace.
+    /// Returns the configuration line that declares the namespace.
     static String configuration(String commit) {
         return "murmur.namespaces." + commit + " { protocol = raft, together = off, commit = " + commit + " }\n";
     }
@@ -61,7 +62,8 @@ record MurmurBank(String name, Target store, List<InetSocketAddress> addresses) 
         return replies;
     }
 
-    /// Repeats a command that was not executed, because the groups of a new cluster still change their leaders.
+    /// Sends a command, and retries it if it was not executed. That happens while the Raft groups of a new cluster
+    /// are still changing leaders.
     private String call(String... words) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try (RespClient client = new RespClient(addresses.getFirst(), TIMEOUT_MILLIS)) {

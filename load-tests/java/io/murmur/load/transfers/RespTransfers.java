@@ -12,7 +12,7 @@ final class RespTransfers implements Codec {
 
     private final String prefix;
     private final Supplier<int[]> draw;
-    /// Every reply is one line, and so is every element of the reply to EXEC.
+    /// The number of lines still expected. Every reply is one line, and so is every element of the reply to EXEC.
     private int linesDue;
 
     private String refusal = "";

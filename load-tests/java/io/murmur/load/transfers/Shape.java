@@ -20,7 +20,7 @@ enum Shape {
 
     private static final int VALUE_BYTES = 100;
 
-    /// So many that random draws practically never repeat.
+    /// The size of the key space for new keys. It is so large that random draws practically never repeat.
     private static final long ALL_KEYS = 1_000_000_000_000L;
 
     private final String title;
@@ -45,17 +45,17 @@ enum Shape {
         return size > 1;
     }
 
-    /// The keys and values of plain writes.
+    /// Returns the keys and values for plain writes.
     KeySpace space(int existing) {
         return new KeySpace(this == NEW_KEYS ? ALL_KEYS : this == ONE_KEY ? 1 : existing, VALUE_BYTES);
     }
 
-    /// Whether its rate must reach a multiple of etcd's.
+    /// Returns whether the rate of this load must reach a multiple of etcd's rate.
     boolean isJudged() {
         return this == TWO || this == WRITES;
     }
 
-    /// Its name on the command line.
+    /// Returns the name on the command line.
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -70,7 +70,7 @@ enum Shape {
         return random.ints(0, accounts).distinct().limit(size).toArray();
     }
 
-    /// What the account at this position gains.
+    /// Returns the amount that the account at this position gains.
     static int gainAt(int position) {
         return position % 2 == 0 ? -1 : 1;
     }

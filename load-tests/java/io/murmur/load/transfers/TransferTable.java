@@ -5,10 +5,10 @@ import io.murmur.load.bench.Results;
 import java.util.List;
 import java.util.Locale;
 
-/// Judges the rounds, and formats them as Markdown.
+/// Compares the results with the goal, and formats them as Markdown.
 record TransferTable(Results<Shape> results) {
 
-    /// The rate of a judged load, as a multiple of etcd's.
+    /// The required rate for loads that have a goal, as a multiple of etcd's rate.
     private static final double REQUIRED = 1.5;
 
     private static final double AIM = 3;
@@ -39,7 +39,7 @@ record TransferTable(Results<Shape> results) {
                 ratio(shape, bank));
     }
 
-    /// Whether a store reached the required ratio, and neither it nor etcd failed an operation.
+    /// Returns whether a store reached the required ratio, without a failed operation in either that store or etcd.
     boolean passes(Shape shape, String bank) {
         return isValid(shape, bank) && ratio(shape, bank) >= REQUIRED;
     }

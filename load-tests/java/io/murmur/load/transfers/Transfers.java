@@ -25,7 +25,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The command line of the benchmark, and its sequence: open the accounts, warm up, measure, and check the totals.
+/// The command `load-tests/run transfers`. It creates the accounts, warms up, measures, and checks the totals.
 @Command(
         name = "load-tests/run transfers",
         mixinStandardHelpOptions = true,
@@ -148,7 +148,8 @@ public final class Transfers implements Callable<Integer> {
         return shape.isTransfer() ? PROTOCOLS : List.of(PAXOS);
     }
 
-    /// The first load comes last, so that the JIT compiler has seen all others before it settles.
+    /// Warms up the stores. The first load runs last, so that the JIT compiler has seen all other loads before it
+    /// settles.
     private void warmUp(List<Bank> banks) throws IOException, InterruptedException {
         for (Shape shape : shapes.reversed()) {
             double share = warmUpSeconds / protocolsOf(shape).size() / shapes.size();

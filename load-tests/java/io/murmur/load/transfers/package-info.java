@@ -1,7 +1,7 @@
-/// The benchmark `load-tests/run transfers`: bank transfers with Murmur's commit protocols beside etcd's
-/// transactions, and `paxos` writes beside etcd's puts.
+/// Compares bank transfers under Murmur's commit protocols with etcd's transactions, and `paxos` writes with etcd's
+/// puts (`load-tests/run transfers`).
 ///
-/// [Transfers] is the command line. Each [Bank] runs each [Shape] of transfer, and [TransferTable] judges the rounds.
+/// [Transfers] is the command. Each [Bank] runs each [Shape] of transfer, and [TransferTable] evaluates the rounds.
 @NullMarked
 package io.murmur.load.transfers;
 

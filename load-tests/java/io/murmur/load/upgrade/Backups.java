@@ -11,10 +11,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Backups of all nodes, and a cluster of this build that is restored from them as `src/docs/restore.md` says.
+/// Backs up all nodes, and restores a cluster of this build from the backups, as `src/docs/restore.md` describes.
 final class Backups {
 
-    /// Keys with one prefix that a restored cluster must show.
+    /// The number of marker keys for each prefix. A restored cluster must return all of them.
     private static final int MARKS = 200;
 
     private final Questions questions;
@@ -27,7 +27,7 @@ final class Backups {
         this.findings = findings;
     }
 
-    /// Writes keys that never change again, so that all later backups hold them.
+    /// Writes marker keys that never change again, so that all later backups contain them.
     void mark(String prefix) throws IOException {
         for (int number = 0; number < MARKS; number++) {
             String key = prefix + "mark-" + number;
@@ -36,10 +36,10 @@ final class Backups {
         }
     }
 
-    /// Backs up a node that is stopped.
+    /// Backs up a stopped node.
     ///
-    /// @param name of the backups of all nodes that belong together
-    /// @param program the start script that makes it
+    /// @param name the name of the set of backups, which has one backup for each node
+    /// @param program the start script that makes the backup
     void make(String name, int node, Path program) throws IOException {
         String data = fleet.dataDirectory(node).toString();
         Commands.succeed(List.of(
@@ -55,9 +55,9 @@ final class Backups {
         return fleet.dataDirectory(node).resolveSibling("backup-" + name + "-" + node);
     }
 
-    /// Stops all nodes, verifies the backups of `nodes`, and starts these with them.
+    /// Stops all nodes, verifies the backups of `nodes`, and starts these nodes from their backups.
     ///
-    /// @param prefixes of the marks that each of them must show
+    /// @param prefixes the prefixes of the marker keys that each node must return
     void restore(String name, List<Integer> nodes, List<String> prefixes) throws IOException {
         fleet.close();
         for (int node : nodes) {
@@ -68,7 +68,7 @@ final class Backups {
             fleet.startWith(node, List.of("--accept-loss"));
         }
         String names = nodes.stream().map(MurmurFleet::name).collect(Collectors.joining(","));
-        // Without --accept-loss the command ends with exit code 1 in any case.
+        // Without --accept-loss, the command always exits with 1.
         questions.await(
                 "all nodes answer murmur recover",
                 () -> questions.command(0, "recover", "--nodes", names).output().contains("Nothing was done. To "));

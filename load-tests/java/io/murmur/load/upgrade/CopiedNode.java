@@ -7,16 +7,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/// A second process of a node that runs: it has a copy of the data directory, its name, and addresses of its own, and
-/// reaches the other nodes.
+/// A duplicate of a running node. It has the same name and a copy of the data directory, but its own addresses. It
+/// can reach the other nodes.
 final class CopiedNode implements AutoCloseable {
 
     private final MurmurFleet copy;
 
-    /// Copies the data directory of a node that is stopped.
+    /// Copies the data directory of a stopped node.
     ///
-    /// @param program the start script of the copy
-    /// @param settings of the copy beside the usual ones
+    /// @param program the start script for the copy
+    /// @param settings the copy's settings, in addition to the usual ones
     CopiedNode(MurmurFleet original, int node, Path program, Path folder, String settings) throws IOException {
         this.copy = new MurmurFleet(
                 new Beside(original.site(), node, Site.onLoopback(1)),
@@ -37,7 +37,7 @@ final class CopiedNode implements AutoCloseable {
         copy.close();
     }
 
-    /// The nodes of a cluster, one of them at other addresses.
+    /// A [Site] in which one node has different addresses.
     private record Beside(Site original, int moved, Site place) implements Site {
 
         @Override

@@ -2,14 +2,14 @@ package io.murmur.load.upgrade;
 
 import io.murmur.load.history.Load;
 
-/// The parameters of an upgrade.
+/// The parameters of the upgrade drill.
 ///
-/// @param load of the clients whose history is judged
-/// @param steadyMillis load before and after each replacement
-/// @param readyMillis limit for a started node to serve, and for replicas to agree
-/// @param gapMillis limit of the time without acknowledged writes, for clients of any node
-/// @param copyMillis how long the copy of a running node is asked
-/// @param settings of all nodes beside the usual ones
+/// @param load the load of the clients whose history is checked
+/// @param steadyMillis how long the load runs before and after each node is upgraded
+/// @param readyMillis the timeout for a started node to serve, and for the replicas to agree
+/// @param gapMillis the longest allowed time without an acknowledged write, for the clients of any node
+/// @param copyMillis how long requests are sent to the copy of a running node
+/// @param settings the settings of all nodes, in addition to the usual ones
 /// @param hasPlans see [Release#hasPlans]
 /// @param allowsRollback see [Release#allowsRollback]
 record Plan(

@@ -6,18 +6,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// A released version, built from its commit by its own start script.
+/// A released version, which is built from its commit by its own start script.
 ///
-/// @param commit its full hash
-/// @param folder its sources and what was built of them
+/// @param commit the full hash of the commit
+/// @param folder the directory with the version's sources and build output
 record Release(String commit, Path folder) {
 
     private static final int HASH_CHARACTERS = 12;
 
-    /// Builds a version, unless an earlier run has.
+    /// Builds a version, unless an earlier run has built it.
     ///
-    /// @param commit a name or hash that git knows here
-    /// @param releases the folder of all built versions
+    /// @param commit a name or hash that the local git repository knows
+    /// @param releases the directory of all built versions
     static Release built(String commit, Path releases) throws IOException {
         Commands.Ended known = Commands.run(List.of("git", "rev-parse", "--verify", "--quiet", commit + "^{commit}"));
         if (known.exit() != 0) {
@@ -38,17 +38,19 @@ record Release(String commit, Path folder) {
         return release;
     }
 
-    /// Lets a start script build what it starts, so that no node waits for that.
+    /// Runs a start script once so that it builds its program. Nodes then do not wait for the build.
     static void prepare(Path program) throws IOException {
         Commands.succeed(List.of(program.toString(), "--version"));
     }
 
-    /// Whether it has plans. Numbered databases and `raft` namespaces came with the same release.
+    /// Returns whether this release has `murmur plan`. Numbered databases and `raft` namespaces were added in the
+    /// same release.
     boolean hasPlans() throws IOException {
         return Commands.run(List.of(program().toString(), "help", "plan")).exit() == 0;
     }
 
-    /// Whether an upgraded node can return to it while another node still runs it.
+    /// Returns whether an upgraded node can be rolled back to this release while another node still runs the
+    /// release.
     boolean allowsRollback() throws IOException {
         return Commands.run(List.of("git", "merge-base", "--is-ancestor", "520e5395", commit))
                         .exit()

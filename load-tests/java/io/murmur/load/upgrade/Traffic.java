@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// The load of one stage: plain keys, counters and sets in the synchronous namespace, plain keys and a set in the
-/// asynchronous one.
+/// The load of one stage. It uses plain keys, counters and sets in the synchronous namespace, and plain keys and a
+/// set in the asynchronous namespace.
 final class Traffic implements AutoCloseable {
 
-    /// Every key is read in the end, so there must not be too many.
+    /// The pause between passive writes. It limits the number of keys, all of which are read at the end.
     private static final int PASSIVE_PAUSE_MILLIS = 250;
 
     private final Workers workers;
@@ -25,7 +25,7 @@ final class Traffic implements AutoCloseable {
     private final Increments increments;
     private final Members members;
 
-    /// @param stage part of the names of keys that no other stage uses
+    /// @param stage a part of the key names that no other stage uses
     /// @param values the last value that an earlier stage has written to the keys of `load`
     Traffic(Fleet clients, Load load, String stage, AtomicLong values) {
         workers = new Workers(clients, load, values);
@@ -50,18 +50,18 @@ final class Traffic implements AutoCloseable {
         return history;
     }
 
-    /// How often clients of the plain keys got each error, by its first word.
+    /// Returns how often the clients of the plain keys got each error code.
     Map<String, Integer> errors() {
         return workers.errors();
     }
 
-    /// Acknowledged writes beside those of the history.
+    /// Returns the number of acknowledged writes that are not part of the history.
     long acknowledged() {
         return increments.acknowledged()
                 + passive.stop().stream().filter(Written::isAcknowledged).count();
     }
 
-    /// What nodes show wrongly now, a sentence each.
+    /// Returns one message for each wrong value that a node returns.
     List<String> faults(long millis) {
         List<String> faults = new ArrayList<>(passive.faults(millis));
         faults.addAll(increments.faults(millis));

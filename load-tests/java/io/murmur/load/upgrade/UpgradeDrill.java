@@ -25,13 +25,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/// The sequence of an upgrade: load on the released version; each node stopped and started as this build on its data
-/// directory, under load; numbered databases switched on, under load; a fourth node and a `raft` namespace added,
-/// under load; then everything is read through every node, and the cluster is restored from [Backups].
+/// Runs the steps of the upgrade drill:
 ///
-/// After each of these steps all nodes must be ready and hold the same, users must be the same everywhere. If the
-/// release has `raft` namespaces, one is under load throughout. Otherwise numbered databases must be off until an
-/// operator switches them on, and plans must be refused until the last node is upgraded.
+/// 1. Puts load on the released version.
+/// 2. Stops each node in turn, and starts this build on its data directory, under load.
+/// 3. Enables numbered databases, under load.
+/// 4. Adds a fourth node and a `raft` namespace, under load.
+/// 5. Reads every key through every node, and restores the cluster from [Backups].
+///
+/// After each step, all nodes must be ready and must have the same data and the same users.
+///
+/// If the release has `raft` namespaces, one of them is under load throughout. Otherwise, numbered databases must
+/// stay disabled until an operator enables them, and plans must be rejected until the last node is upgraded.
 final class UpgradeDrill {
 
     /// The nodes that form the cluster with the released version.
@@ -42,7 +47,7 @@ final class UpgradeDrill {
 
     private static final String OLD_RAFT = "spread";
 
-    /// The namespace with a leader that a release has from the start, if it can.
+    /// The settings of the `raft` namespace that the cluster has from the start, if the release supports it.
     static final String OLD_RAFT_SETTINGS = "murmur.namespaces." + OLD_RAFT + " { protocol = raft, together = off }\n";
 
     private static final String RAFT = "led";
@@ -69,13 +74,13 @@ final class UpgradeDrill {
     private final List<Traffic> traffics = new ArrayList<>();
     private final AtomicLong values = new AtomicLong();
 
-    /// What happens in the middle of a stage.
+    /// The work in the middle of a stage.
     private interface Course {
         void run() throws IOException;
     }
 
-    /// @param fleet nodes of the released version that were not started
-    /// @param questions asked with the start script of this build
+    /// @param fleet the nodes of the released version, which must not be started yet
+    /// @param questions the access to the nodes, through the start script of this build
     /// @param released the start script of the released version
     UpgradeDrill(MurmurFleet fleet, Questions questions, Path released, Plan plan, Consumer<String> progress) {
         this.fleet = fleet;
@@ -121,7 +126,7 @@ final class UpgradeDrill {
         return findings;
     }
 
-    /// Lets something happen under load, then compares all replicas.
+    /// Runs one stage under load, and then compares all replicas.
     private void stage(String name, Course course) throws IOException {
         progress.accept(name);
         Clients clients = clients(true);
@@ -156,7 +161,7 @@ final class UpgradeDrill {
                 name,
                 events.size(),
                 traffic.acknowledged()));
-        // One is of this build as soon as any is, the other of the released version as long as any is.
+        // Ask the first node to be upgraded and the last one, so that both versions are asked while they are mixed.
         for (int node : List.of(all.getFirst(), all.getLast())) {
             findings.say(name + ": " + questions.awaitAgreement(node));
         }
@@ -185,7 +190,7 @@ final class UpgradeDrill {
             startReplaced(node);
             return;
         }
-        // All others are of the released version: they alone can tell the node from its copy.
+        // All other nodes run the released version, and only they can distinguish the node from its copy.
         Path folder = fleet.configurationFile(node).resolveSibling("copy");
         try (CopiedNode copy = new CopiedNode(fleet, node, questions.program(), folder, plan.settings())) {
             startReplaced(node);
@@ -224,8 +229,8 @@ final class UpgradeDrill {
         changeUsers(node, "by-" + node);
     }
 
-    /// Starts a copy of a running node and asks it for what a single node decides. It must acknowledge none of it,
-    /// and may end itself.
+    /// Starts a copy of a running node, and sends it requests that a single node can decide. The copy must
+    /// acknowledge none of them, and may exit.
     private void askCopy(MurmurFleet copy, int node) throws IOException {
         Questions asked = new Questions(
                 copy, questions.program(), questions.plainPorts(), questions.login(), questions.limitMillis());
@@ -249,7 +254,7 @@ final class UpgradeDrill {
                 + ", answered " + answers);
     }
 
-    /// Creates a user through one node, which that node decides by itself, and lets him log in at all others.
+    /// Creates a user through one node, which decides that by itself. Then logs in as this user on all other nodes.
     private void changeUsers(int node, String name) throws IOException {
         long decided = questions.await(
                 "node " + node + " changes a user",
@@ -269,7 +274,7 @@ final class UpgradeDrill {
         findings.say("node " + node + " decided by itself " + decided + " ms after it was ready");
     }
 
-    /// Numbered databases are off, and stay so as long as a node of the released version is left.
+    /// Checks that numbered databases are disabled, and stay disabled while any node runs the released version.
     private void checkDatabases(int replaced, String name) throws IOException {
         checkDatabasesAreOff(name);
         if (replaced < all.getLast()) {
@@ -315,7 +320,7 @@ final class UpgradeDrill {
         }
     }
 
-    /// No plan is committed as long as a node of the released version is left, whichever node is asked.
+    /// Checks that no node commits a plan while any node runs the released version.
     private void checkPlansAreRefused(int replaced, String name) throws IOException {
         if (replaced == all.getLast()) {
             return;
@@ -353,7 +358,7 @@ final class UpgradeDrill {
         carryOut("plan", "namespace", RAFT, "protocol=raft");
     }
 
-    /// Only `raft` namespaces have transactions.
+    /// Uses the new `raft` namespace for a transaction, which only such namespaces support.
     private void useRaftNamespace() {
         for (int node : all) {
             String[] increment = {"INCR", RAFT + ":count"};

@@ -19,8 +19,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The command line of the upgrade test. Exit code 0: all guarantees were kept; 1: some were not; 2: wrong
-/// options.
+/// The command `load-tests/run upgrade`. It exits with 0 if all guarantees held, with 1 if one was violated, and with
+/// 2 if the options are invalid.
 @Command(
         name = "load-tests/run upgrade",
         mixinStandardHelpOptions = true,
