@@ -1,4 +1,4 @@
-// Two programs with the same keys in databases of their own.
+// Checks that two programs can use the same keys in separate databases.
 import { Redis } from "ioredis";
 
 const port = Number(process.argv[2]);

@@ -1,6 +1,6 @@
 <?php
-// Laravel as it is set up by default: the cache in database 1, the sessions in 0. Clearing the cache must leave the
-// sessions, also after a refused transaction (putMany) has made phpredis doubt its connection.
+// Uses Laravel's default setup, with the cache in database 1 and the sessions in database 0. Clearing the cache must
+// keep the sessions, even after a rejected transaction (putMany) has made phpredis treat its connection as broken.
 foreach (['Cache', 'Redis', 'Session', 'Support', 'Container'] as $part) {
   $loader = "/usr/share/php/Illuminate/$part/autoload.php";
   if (is_file($loader)) {

@@ -161,7 +161,7 @@ class Murmur:
 
 
 def creation(n):
-    """The commands that create key number n. Half of the keys are strings."""
+    """Returns the commands that create key number n. Half of the keys are strings."""
     key = f"key{n}"
     commands = {
         0: [("HSET", key, "name", f"user {n}", "visits", n)],
@@ -188,7 +188,7 @@ def fill(redis, keys):
 
 
 def change(draw, keys):
-    """Commands whose effect the import's own comparison checks."""
+    """Returns commands whose effect the import's own comparison checks."""
     n = draw.randrange(keys)
     key, queue = f"key{n}", f"{{queue{n % 5}}}"
     if draw.random() < 0.3:
@@ -277,7 +277,7 @@ def take_over(stack, work, options):
 
 
 def details(redis, numbers):
-    """What DEBUG DIGEST leaves out."""
+    """Returns the data that DEBUG DIGEST omits."""
     commands = [("PEXPIRETIME", f"key{n}") for n in numbers]
     commands += [("XINFO", "STREAM", f"key{n}", "FULL") for n in numbers if creation(n)[0][0] == "XADD"]
     return checked(redis.pipeline(commands))

@@ -1,4 +1,4 @@
-// The story of load-tests/run clients, told by go-redis. Arguments: a prefix for its keys, and the addresses of nodes.
+// Tests go-redis for load-tests/run clients. Arguments: a key prefix, and the addresses of nodes.
 package main
 
 import (
@@ -30,8 +30,8 @@ func must(err error) {
 	}
 }
 
-// found lists every key of a pattern: node by node, page by page. Version 5 does not understand the list of commands of
-// Redis 7, and so never learns who has which slots: it asks any node, and the nodes are named here.
+// found scans all keys that match a pattern, node by node and page by page. Version 5 cannot parse the command list of
+// Redis 7, so it never learns the slot map and sends commands to any node. The nodes are therefore named explicitly.
 func found(pattern string) []string {
 	all := []string{}
 	for _, address := range os.Args[2:] {
@@ -48,7 +48,7 @@ func found(pattern string) []string {
 	return all
 }
 
-// patiently repeats what a lost connection took along: that is for the program to do.
+// patiently retries commands that failed with a lost connection. The library leaves that to the program.
 func patiently(command func() error) {
 	for err := command(); err != nil; err = command() {
 		fmt.Fprintln(os.Stderr, err)
@@ -150,7 +150,7 @@ func main() {
 	expect([]string{}, found(prefix+"cache:*"))
 	passed("cache")
 
-	// Meanwhile a node is killed, and started again.
+	// A node is killed and restarted during this loop.
 	for turn, ended := 0, false; !ended; turn++ {
 		key, value := keys[turn%keyCount], fmt.Sprint(turn)
 		patiently(func() error { return db.Set(key, value, 0).Err() })

@@ -1,4 +1,4 @@
-/* The story of load-tests/run clients, told by hiredis. Arguments: a prefix for its keys, and the addresses of all nodes. */
+/* Tests hiredis for load-tests/run clients. Arguments: a key prefix, and the addresses of all nodes. */
 
 #include <hiredis/hiredis.h>
 #include <stdarg.h>
@@ -22,7 +22,7 @@ static void fail(const char *command, const char *expected, const char *was) {
   exit(1);
 }
 
-/* Connects to this node, or to the first one after it that answers. */
+/* Connects to this node, or to the next one that accepts the connection. */
 static void connect_from(int first) {
   for (int tries = 0; tries < 20 * nodes; tries++) {
     char host[64];
@@ -43,7 +43,7 @@ static void connect_from(int first) {
   fail("connect", "a node that answers", "none");
 }
 
-/* Writes an answer as text, the elements of a list with a space before each. */
+/* Formats a reply as text. Each element of an array is preceded by a space. */
 static void show(const redisReply *reply, char *text, size_t size) {
   size_t used = strlen(text);
   if (reply->type == REDIS_REPLY_INTEGER) {
@@ -59,7 +59,7 @@ static void show(const redisReply *reply, char *text, size_t size) {
   }
 }
 
-/* Sends a command, to the next node if this one is gone, and ends the story unless the answer begins as expected. */
+/* Sends a command, failing over to the next node if necessary. Exits unless the reply begins as expected. */
 static void expect(const char *expected, const char *format, ...) {
   redisReply *reply = NULL;
   for (int tries = 0; !reply && tries < nodes; tries++) {
@@ -95,7 +95,7 @@ static void tell_pipeline(const char *prefix) {
   passed("pipeline");
 }
 
-/* Goes through the keys of a pattern, node by node and page by page, and deletes them if told so. Returns their number. */
+/* Scans the keys that match a pattern on every node, and optionally deletes them. Returns their number. */
 static size_t scan(const char *prefix, const char *pattern, int is_deleting) {
   size_t found = 0;
   for (int i = 0; i < nodes; i++) {
@@ -199,7 +199,7 @@ int main(int count, char **arguments) {
   tell_limiter(prefix);
   tell_cache(prefix);
 
-  /* Meanwhile a node is killed, and started again. */
+  /* A node is killed and restarted during this loop. */
   for (int turn = 0; turn < 1000000; turn++) {
     char value[16];
     snprintf(value, sizeof value, "%d", turn);

@@ -1,4 +1,4 @@
-// The story of load-tests/run clients, told by ioredis. Arguments: a prefix for its keys, and the address of one node.
+// Tests ioredis for load-tests/run clients. Arguments: a key prefix, and the address of one node.
 
 import assert from "node:assert/strict";
 import { createRequire } from "node:module";
@@ -24,7 +24,7 @@ for (const key of keys) {
 assert.deepEqual(await Promise.all(keys.map((key) => db.get(key))), values);
 passed("keys");
 
-// A pipeline of ioredis goes to one node: its keys are in one slot.
+// A pipeline of ioredis goes to one node, so its keys must be in one slot.
 const [a, b, c] = ["a", "b", "c"].map((name) => `{${prefix}several}${name}`);
 assert.deepEqual(await db.pipeline().set(a, "1").get(a).get(c).exec(), [[null, "OK"], [null, "1"], [null, null]]);
 passed("pipeline");
@@ -52,7 +52,7 @@ assert.equal(await db.zadd(prefix + "scores", 2, "x", 1.5, "y"), 2);
 assert.deepEqual(await db.zrange(prefix + "scores", 0, -1), ["y", "x"]);
 passed("collections");
 
-// Every key of a pattern: node by node, page by page.
+// Scans all keys that match a pattern, node by node and page by page.
 async function found(pattern) {
   const all = [];
   for (const node of db.nodes("master")) {
@@ -98,7 +98,7 @@ for (const key of await found(prefix + "cache:*")) {
 assert.deepEqual(await found(prefix + "cache:*"), []);
 passed("cache");
 
-// Meanwhile a node is killed, and started again.
+// A node is killed and restarted during this loop.
 for (let turn = 0; !(await db.exists(prefix + "end")); turn++) {
   const key = keys[turn % KEYS];
   assert.equal(await db.set(key, turn), "OK");

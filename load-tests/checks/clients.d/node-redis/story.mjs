@@ -1,4 +1,4 @@
-// The story of load-tests/run clients, told by node-redis. Arguments: a prefix for its keys, and the addresses of nodes.
+// Tests node-redis for load-tests/run clients. Arguments: a key prefix, and the addresses of nodes.
 
 import assert from "node:assert/strict";
 import { createRequire } from "node:module";
@@ -15,7 +15,7 @@ async function connect() {
   const cluster = createCluster({
     rootNodes: addresses.map((address) => ({ url: "redis://" + address })),
     topologyRefreshOnReconnectionAttemptStrategy: 500, // By default it waits 5 s before it asks who serves instead.
-    // Else version 4 keeps commands until a lost node is back.
+    // Otherwise version 4 queues commands until a lost node is back.
     defaults: isVersion4 ? { disableOfflineQueue: true, socket: { reconnectStrategy: false } } : {},
   });
   cluster.on("error", () => {}); // An error that nobody listens to would end the process.
@@ -36,7 +36,7 @@ for (const key of keys) {
 assert.deepEqual(await Promise.all(keys.map((key) => db.get(key))), values);
 passed("keys");
 
-// A pipeline of node-redis goes to one node: its keys are in one slot.
+// A pipeline of node-redis goes to one node, so its keys must be in one slot.
 const [a, b, c] = ["a", "b", "c"].map((name) => `{${prefix}several}${name}`);
 assert.deepEqual(await db.multi().set(a, "1").get(a).get(c).execAsPipeline(), ["OK", "1", null]);
 passed("pipeline");
@@ -64,7 +64,7 @@ assert.equal(await db.zAdd(prefix + "scores", [{ score: 2, value: "x" }, { score
 assert.deepEqual(await db.zRange(prefix + "scores", 0, -1), ["y", "x"]);
 passed("collections");
 
-// Every key of a pattern: node by node, page by page, or, in version 4, key by key.
+// Scans all keys that match a pattern, node by node and page by page, or, in version 4, key by key.
 async function found(pattern) {
   const all = [];
   for (const master of db.masters) {
@@ -111,7 +111,7 @@ for (const key of await found(prefix + "cache:*")) {
 assert.deepEqual(await found(prefix + "cache:*"), []);
 passed("cache");
 
-// Meanwhile a node is killed, and started again. What was under way on its connection is for the program to repeat.
+// A node is killed and restarted during this loop. The program must retry interrupted commands itself.
 async function patiently(command) {
   for (;;) {
     try {
@@ -121,7 +121,7 @@ async function patiently(command) {
         throw error;
       }
       if (isVersion4) {
-        // It never asks who serves instead.
+        // Version 4 never refreshes the slot map here, so reconnect.
         await db.disconnect().catch(() => {});
         db = await connect().catch(() => db);
       }

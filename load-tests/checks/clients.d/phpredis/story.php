@@ -1,5 +1,5 @@
 <?php
-// The story of load-tests/run clients, told by phpredis. Arguments: a prefix for its keys, and the addresses of nodes.
+// Tests phpredis for load-tests/run clients. Arguments: a key prefix, and the addresses of nodes.
 
 const KEYS = 300;
 $prefix = $argv[1];
@@ -20,7 +20,7 @@ function sorted(array $list): array {
   return $list;
 }
 
-// What was under way on a lost connection is for the program to repeat, with a connection that knows who is there now.
+// Retries commands that were in flight on a lost connection, with a new connection that has the current slot map.
 function patiently(callable $command): mixed {
   global $db, $addresses;
   while (true) {
@@ -49,7 +49,7 @@ foreach ($keys as $key) {
 }
 passed("keys");
 
-// RedisCluster has no pipelines; a connection to one node has.
+// RedisCluster does not support pipelines, so this step connects to a single node.
 [$host, $port] = explode(":", $addresses[0]);
 $node = new Redis();
 $node->connect($host, (int) $port);
@@ -84,7 +84,7 @@ expect(2, $db->zAdd($prefix . "scores", 2, "x", 1.5, "y"));
 expect(["y", "x"], $db->zRange($prefix . "scores", 0, -1));
 passed("collections");
 
-// Every key of a pattern: node by node, page by page.
+// Scans all keys that match a pattern, node by node and page by page.
 function found(string $pattern): array {
   global $db;
   $db->setOption(Redis::OPT_SCAN, Redis::SCAN_RETRY);
@@ -105,7 +105,7 @@ expect(true, str_contains($db->getLastError(), "protocol = raft"));
 expect("value of $keys[1]", $db->get($keys[1]));
 passed("refusal");
 
-// As the session handler of phpredis keeps them: a string that ends, read and written whole.
+// Stores a session like phpredis's session handler: as an expiring string that is read and written whole.
 $session = $prefix . "PHPREDIS_SESSION:1";
 expect(true, $db->setex($session, 1440, serialize(["user" => "ada"])));
 $data = unserialize($db->get($session));
@@ -133,7 +133,7 @@ expect(20, $db->del(found($prefix . "cache:*")));
 expect([], found($prefix . "cache:*"));
 passed("cache");
 
-// Meanwhile a node is killed, and started again.
+// A node is killed and restarted during this loop.
 for ($turn = 0; !patiently(fn($db) => $db->exists($prefix . "end")); $turn++) {
   $key = $keys[$turn % KEYS];
   expect(true, patiently(fn($db) => $db->set($key, "$turn")));

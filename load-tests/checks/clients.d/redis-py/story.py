@@ -1,4 +1,4 @@
-"""The story of load-tests/run clients, told by redis-py. Arguments: a prefix for its keys, and the addresses of nodes."""
+"""Tests redis-py for load-tests/run clients. Arguments: a key prefix, and the addresses of nodes."""
 
 import sys
 
@@ -20,9 +20,9 @@ def connect(addresses):
 
 
 class Patient:
-    """Repeats commands while nodes come and go.
+    """Retries commands while nodes fail and restart.
 
-    The client itself repeats without a pause, and has given up before the others have noticed that a node is gone.
+    The client's own retries do not pause, so they run out before the other nodes notice the failure.
     """
 
     def __init__(self, db, addresses):
@@ -38,8 +38,8 @@ class Patient:
             self.db = self.db or connect(self.addresses)
             return getattr(self.db, command)(*arguments)
         except (redis.exceptions.RedisClusterException, redis.ConnectionError) as error:
-            # Version 4 cannot ask for the nodes again once it has lost the first of them, and does not after a pipeline,
-            # as which it sends EXISTS: it is made anew.
+            # Version 4 cannot refresh its node list after losing the first node, and does not refresh it after a pipeline.
+            # It sends EXISTS as a pipeline. The client is therefore recreated.
             self.db = None
             raise redis.ConnectionError("begins anew") from error
 
@@ -120,7 +120,7 @@ def main(prefix, addresses):
     assert not list(db.scan_iter(match=prefix + "cache:*"))
     passed("cache")
 
-    # Meanwhile a node is killed, and started again.
+    # A node is killed and restarted during this loop.
     patient = Patient(db, addresses)
     turn = 0
     while not patient.call("exists", prefix + "end"):

@@ -18,10 +18,10 @@ import org.redisson.client.RedisException;
 import org.redisson.client.codec.StringCodec;
 import org.redisson.config.Config;
 
-/// The story of load-tests/run clients, told by Redisson. Arguments: a prefix for its keys, and the addresses of nodes.
+/// Tests Redisson for load-tests/run clients. Arguments: a key prefix, and the addresses of nodes.
 ///
-/// Its locks, semaphores, rate limiters and `expire` are Lua scripts, which need a raft namespace. What is here does
-/// without: `set` with a duration, and `getAndExpire`.
+/// Its locks, semaphores, rate limiters and `expire` are Lua scripts, which need a raft namespace. This program avoids
+/// them by using `set` with a duration, and `getAndExpire`.
 final class Story {
 
     private static final int KEYS = 300;
@@ -145,7 +145,7 @@ final class Story {
         expect(false, db.getBucket(prefix + "cache:7").isExists());
         passed("cache");
 
-        // Meanwhile a node is killed, and started again.
+        // A node is killed and restarted during this loop.
         int turn = 0;
         while (!patiently(() -> db.getBucket(prefix + "end").isExists())) {
             String key = keys.get(turn % KEYS);
@@ -161,7 +161,7 @@ final class Story {
         db.shutdown();
     }
 
-    /// What was under way on a lost connection is for the program to repeat.
+    /// Retries commands that were in flight on a lost connection. The library leaves that to the program.
     private static <T> T patiently(Callable<T> command) throws Exception {
         while (true) {
             try {

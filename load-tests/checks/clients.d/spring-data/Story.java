@@ -24,7 +24,7 @@ import org.springframework.session.Session;
 import org.springframework.session.SessionRepository;
 import org.springframework.session.data.redis.RedisSessionRepository;
 
-/// The story of load-tests/run clients, told by Spring Data Redis and Spring Session. Arguments: a prefix for its keys, and
+/// Tests Spring Data Redis and Spring Session for load-tests/run clients. Arguments: a key prefix, and
 /// the addresses of nodes.
 final class Story {
 
@@ -172,7 +172,7 @@ final class Story {
         expect(true, cache.get("page 7") == null);
         passed("cache");
 
-        // Meanwhile a node is killed, and started again.
+        // A node is killed and restarted during this loop.
         int turn = 0;
         while (!patiently(() -> db.hasKey(prefix + "end"))) {
             String key = keys.get(turn % KEYS);
@@ -212,7 +212,7 @@ final class Story {
         expect(true, sessions.findById(session.getId()) == null);
     }
 
-    /// What was under way on a lost connection is for the program to repeat.
+    /// Retries commands that were in flight on a lost connection. The library leaves that to the program.
     private static <T> T patiently(Supplier<T> command) {
         while (true) {
             try {

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 
-/// What the Java programs share. load-tests/README.md explains the notes.
+/// Helpers for all Java programs. load-tests/README.md explains the notes.
 final class Evidence {
     static final int PORT = Integer.parseInt(System.getenv("PORT"));
     private static final Path FILE = Path.of(System.getenv("EVIDENCE"));
@@ -55,7 +55,7 @@ final class Evidence {
         }
     }
 
-    /// The work under a lock. It outlasts the pause between turns, so that the lock is held when a node dies.
+    /// Works under a lock for longer than the pause between iterations, so that the lock is held when a node dies.
     static void hold(String lock, int turn) {
         note("enter " + lock);
         pause(turn % 10 == 0 ? 1_000 : 100);
@@ -63,7 +63,7 @@ final class Evidence {
         note("done " + turn);
     }
 
-    /// Checks the features, lets a thread for each client take turns until it is told to stop, and checks again.
+    /// Checks the features, runs a loop for each client until the drill stops it, and checks the features again.
     static void run(Check check, List<IntConsumer> clients) throws Exception {
         check.run("before");
         note("ready");

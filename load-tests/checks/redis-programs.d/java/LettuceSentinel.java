@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Lettuce in Sentinel mode: every acknowledged write must be there, whichever node is the master.
+/// Lettuce in Sentinel mode: every acknowledged write must be readable, whichever node is the master.
 final class LettuceSentinel {
     private final RedisCommands<String, String> db = connect();
     private final Set<String> acknowledged = new HashSet<>();

@@ -21,7 +21,7 @@ final class ShedLockTasks {
     private static LockProvider connect() {
         var factory = new LettuceConnectionFactory("127.0.0.1", Evidence.PORT);
         factory.start();
-        // Otherwise unlocking is a plain DEL. Sent again after a lost connection, it frees the lock of the next holder.
+        // Otherwise unlocking is a plain DEL. If retried after a lost connection, it frees the next holder's lock.
         return new RedisLockProvider.Builder(factory).safeUpdate(true).build();
     }
 

@@ -16,7 +16,7 @@ import org.springframework.session.events.AbstractSessionEvent;
 final class SpringSessions {
     private static final String USER = FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME;
 
-    /// Without the cleanup nobody reads expired keys, so the server has to find them.
+    /// Without the cleanup task, no client reads expired keys, so the server has to expire them itself.
     @EnableRedisIndexedHttpSession(cleanupCron = "-")
     static class Application {}
 

@@ -1,4 +1,4 @@
-// What the Node.js programs share. load-tests/README.md explains the notes.
+// Helpers for all Node.js programs. load-tests/README.md explains the notes.
 import { AssertionError } from "node:assert";
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -16,7 +16,7 @@ export async function waitFor(what, condition) {
   }
 }
 
-// Checks the features, takes turns until it is told to stop, and checks them again.
+// Checks the features, runs the loop until the drill stops it, and checks the features again.
 export async function run(check, takeTurn) {
   await check("before");
   note("ready");

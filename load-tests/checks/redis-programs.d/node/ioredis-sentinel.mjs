@@ -1,4 +1,4 @@
-// ioredis in Sentinel mode: every acknowledged write must be there, whichever node is the master.
+// ioredis in Sentinel mode: every acknowledged write must be readable, whichever node is the master.
 import assert from "node:assert/strict";
 import { Redis } from "ioredis";
 import { note, run, version } from "./evidence.mjs";

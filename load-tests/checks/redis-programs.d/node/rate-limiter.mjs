@@ -11,7 +11,7 @@ const limiters = [1, 2, 3].map(() => {
   return new RateLimiterRedis({ storeClient, points: POINTS, duration: 600 });
 });
 
-// A refusal is a rejection, too, but not with an Error.
+// When the limit is reached, the promise is rejected with a value that is not an Error.
 const allows = (limiter, user) =>
   limiter.consume(user).then(() => true, (reason) => (reason instanceof Error ? Promise.reject(reason) : false));
 
@@ -30,7 +30,7 @@ async function check(user) {
   assert.ok(await limiters[0].delete(user));
 }
 
-// Each user asks for 30 points. A command that is sent again may cost a point twice, but never gives one.
+// Each user asks for 30 points. A retried command may consume a point twice, but never grants an extra one.
 let granted = 0;
 await run(check, async (turn) => {
   if (turn % 10 === 0) granted = 0;

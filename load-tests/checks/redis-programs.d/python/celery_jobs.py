@@ -1,4 +1,4 @@
-"""Celery with Redis as broker and result backend: this process enqueues, and `celery worker` works."""
+"""Celery with Redis as broker and result backend: this process enqueues, and `celery worker` runs the jobs."""
 
 import time
 
@@ -10,7 +10,7 @@ from evidence import URL, expect, note, run, supervise
 app = celery.Celery("celery_jobs", broker=URL, backend=URL)
 app.conf.update(task_acks_late=True, broker_transport_options={"visibility_timeout": 20})
 if celery.VERSION < (5, 5):
-    # Such a worker may take no more tasks after it has reconnected, with Redis, too. So it ends and is started again.
+    # Even with Redis, such a worker may stop taking tasks after a reconnect. It therefore exits and is restarted.
     app.conf.broker_connection_retry = False
 
 

@@ -45,7 +45,7 @@ def check(_round):
 
 def take_turn(turn):
     saved.append((new_session(turn, 3600).cache_key, turn))
-    # SessionStore takes an error for a missing session, so the sessions are read from their cache.
+    # SessionStore treats an error as a missing session, so the sessions are read from their cache.
     found = caches["sessions"].get_many([key for key, _ in saved])
     expect("acknowledged sessions", dict(saved), {key: session["user"] for key, session in found.items()})
     note("done", turn)

@@ -1,4 +1,4 @@
-"""What the Python programs share. load-tests/README.md explains the notes."""
+"""Helpers for all Python programs. load-tests/README.md explains the notes."""
 
 import itertools
 import os
@@ -36,7 +36,7 @@ def wait_for(what, condition):
 
 
 def supervise(*arguments):
-    """Runs a worker, and again when it ends, as systemd would."""
+    """Runs a worker and restarts it when it exits, as systemd would."""
 
     def keep_running():
         while True:
@@ -47,7 +47,7 @@ def supervise(*arguments):
 
 
 def run(check, take_turn, errors, pause=0.05):
-    """Checks the features, takes turns until it is told to stop, and checks them again."""
+    """Checks the features, runs the loop until the drill stops it, and checks the features again."""
     check("before")
     note("ready")
     for turn in itertools.count():

@@ -1,4 +1,4 @@
-"""redis-py in Sentinel mode: every acknowledged write must be there, whichever node is the master."""
+"""redis-py in Sentinel mode: every acknowledged write must be readable, whichever node is the master."""
 
 import os
 import time

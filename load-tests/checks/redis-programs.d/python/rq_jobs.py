@@ -1,4 +1,4 @@
-"""RQ: this process enqueues, and `rq worker` works."""
+"""RQ: this process enqueues, and `rq worker` runs the jobs."""
 
 from datetime import timedelta
 

@@ -1,4 +1,4 @@
-# What the Ruby programs share. load-tests/README.md explains the notes.
+# Helpers for all Ruby programs. load-tests/README.md explains the notes.
 URL = "redis://127.0.0.1:#{ENV.fetch("PORT")}/0"
 EVIDENCE = ENV.fetch("EVIDENCE")
 
@@ -15,7 +15,7 @@ def await(what)
   raise "waited in vain for #{what}"
 end
 
-# Checks the features, takes turns until it is told to stop, and checks them again.
+# Checks the features, runs the loop until the drill stops it, and checks the features again.
 def run(check)
   check.call("before")
   note "ready"

@@ -1,4 +1,4 @@
-# The store that Rails.cache is with `config.cache_store = :redis_cache_store`.
+# Tests the store that Rails.cache uses with `config.cache_store = :redis_cache_store`.
 require "active_support"
 require "active_support/cache"
 require "active_support/core_ext/numeric/time"

@@ -77,7 +77,7 @@ final class AbsenceDrill {
                 new LightLoad(otherAddresses, plan.lightKeys(), plan.story().valueBytes(), plan.perSecond())) {
             light.start();
             if (await(plan.limitMillis(), agreement::isReached).isEmpty()) {
-                throw new IOException("replicas do not agree before anything has happened");
+                throw new IOException("the replicas do not agree before the kill");
             }
             Pause.millis(plan.steadyMillis());
             enter(Phase.BEFORE, light);

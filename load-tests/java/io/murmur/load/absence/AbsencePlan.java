@@ -28,8 +28,8 @@ record AbsencePlan(
     AbsencePlan {
         if (connections < 1 || window < 1 || perSecond <= 0 || lightKeys < 1) {
             throw new IllegalArgumentException(
-                    "needs a connection, a request under way on it, and a light load with a key: at least 1 of each,"
-                            + " and some requests per second");
+                    "--connections, --window and --light-keys must be at least 1, and --rate must be "
+                            + "positive");
         }
     }
 }

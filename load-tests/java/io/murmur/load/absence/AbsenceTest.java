@@ -22,53 +22,56 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Kills one of three nodes, writes many small keys to the others, starts it again, and measures how it"
-                    + " catches up under a light load.",
-            "Then it alone is asked for every key."
+            "Kills one of three nodes, writes many small keys to the others, restarts it, and "
+                    + "measures how it catches up under a light load.",
+            "Finally reads every key from that node alone."
         })
 public final class AbsenceTest implements Callable<Integer> {
 
-    @Option(names = "--keys", description = "New keys while the node is away (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--keys", description = "Number of new keys to write while the node is down (default: ${DEFAULT-VALUE}).")
     private long keys = 1_000_000;
 
     @Option(
             names = "--protocol",
             description =
-                    "Of the namespace: active or raft (default: ${DEFAULT-VALUE}). With raft one of the others stays"
-                            + " up at the end, since a node alone serves nothing.")
+                    "Protocol of the namespace: active or raft (default: ${DEFAULT-VALUE}). With raft, "
+                            + "one other node stays up at the end, because a single node cannot serve.")
     private String protocol = "active";
 
-    @Option(names = "--old-keys", description = "Keys from before; -1: a tenth of the new ones (default).")
+    @Option(names = "--old-keys", description = "Number of keys to write before the kill (default: -1, which means a tenth of "
+            + "--keys).")
     private long oldKeys = -1;
 
-    @Option(names = "--value-bytes", description = "Size of values (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--value-bytes", description = "Size of each value in bytes (default: ${DEFAULT-VALUE}).")
     private int valueBytes = 100;
 
-    @Option(names = "--connections", description = "Of the writers and readers (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--connections", description = "Number of connections for the bulk writes and the final reads "
+            + "(default: ${DEFAULT-VALUE}).")
     private int connections = 50;
 
-    @Option(names = "--window", description = "Requests under way on each of them (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--window", description = "Number of requests in flight on each connection (default: ${DEFAULT-VALUE}).")
     private int window = 16;
 
     @Option(names = "--rate", description = "Light load in requests per second (default: ${DEFAULT-VALUE}).")
     private double perSecond = 100;
 
-    @Option(names = "--light-keys", description = "Keys of the light load (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--light-keys", description = "Number of keys of the light load (default: ${DEFAULT-VALUE}).")
     private long lightKeys = 5_000;
 
-    @Option(names = "--steady", description = "Seconds of light load alone, each time (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--steady", description = "Seconds of only light load, at the beginning and at the end "
+            + "(default: ${DEFAULT-VALUE}).")
     private double steadySeconds = 15;
 
     @Option(
             names = "--grace",
-            description = "Seconds after the kill in which the light load is alone and may see failures (default:"
-                    + " ${DEFAULT-VALUE}).")
+            description = "Seconds after the kill in which only the light load runs and may see failures "
+                    + "(default: ${DEFAULT-VALUE}).")
     private double graceSeconds = 3;
 
-    @Option(names = "--limit", description = "Seconds for each part of the return (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--limit", description = "Time limit in seconds for each step of the catch-up (default: ${DEFAULT-VALUE}).")
     private double limitSeconds = 900;
 
-    @Option(names = "--rss", description = "MiB of memory that a node may take (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--rss", description = "Memory limit for each node, in MiB (default: ${DEFAULT-VALUE}).")
     private long rssMibMax = 512;
 
     @Mixin
@@ -102,7 +105,7 @@ public final class AbsenceTest implements Callable<Integer> {
 
     private AbsencePlan plan() {
         if (!List.of("active", "raft").contains(protocol)) {
-            throw new IllegalArgumentException("--protocol is active or raft, not " + protocol);
+            throw new IllegalArgumentException("--protocol must be active or raft, not " + protocol);
         }
         return new AbsencePlan(
                 protocol.equals("active"),

@@ -56,7 +56,7 @@ final class AuditFindingsTest {
     void reportsNoFaultAfterCorrectRun() {
         Findings findings = findings(WELL, 512);
         assertEquals(List.of(), findings.faults());
-        assertTrue(findings.lines().contains("all promises kept"));
+        assertTrue(findings.lines().contains("all guarantees held"));
     }
 
     @Test
@@ -85,7 +85,7 @@ final class AuditFindingsTest {
     @Test
     void reportsKeysThatWereNotRead() {
         assertEquals(
-                List.of("only 329 of 330 keys were judged"),
+                List.of("only 329 of 330 keys were checked"),
                 findings(WELL, 512, 329).faults());
     }
 }

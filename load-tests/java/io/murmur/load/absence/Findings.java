@@ -62,7 +62,7 @@ record Findings(
             }
         }
         addIfMissing(course.served(), "the node did not serve again", faults);
-        addIfMissing(course.keys(), "the node never counted as many keys as the others", faults);
+        addIfMissing(course.keys(), "the restarted node never reached the key count of the other nodes", faults);
         addIfMissing(course.agreed(), "replicas did not agree again", faults);
         addIfMissing(course.purged(), "deleted keys were not purged after all had agreed", faults);
         long peak = uses.stream().mapToLong(NodeUse::peakMib).max().orElse(-1);
@@ -70,7 +70,7 @@ record Findings(
             faults.add("a node took " + peak + " MiB of memory, " + plan.rssMibMax() + " are allowed");
         }
         if (keyCheck.judged() != plan.story().keys()) {
-            faults.add("only " + keyCheck.judged() + " of " + plan.story().keys() + " keys were judged");
+            faults.add("only " + keyCheck.judged() + " of " + plan.story().keys() + " keys were checked");
         }
         for (Verdict verdict : Verdict.values()) {
             if (verdict.isWrong() && keyCheck.count(verdict) > 0) {
@@ -110,8 +110,8 @@ record Findings(
         addUses(lines);
         lines.add(String.format(
                 Locale.ROOT,
-                "returned node: served after %s s, had all keys %s s later and agreed %s s later (%s keys/s); purged"
-                        + " %s s after that",
+                "restarted node: served after %s s, had all keys %s s later and agreed %s s later (%s"
+                        + " keys/s); purged %s s after that",
                 words(course.served()),
                 words(course.keys()),
                 words(course.agreed()),
@@ -124,8 +124,8 @@ record Findings(
                 words(course.purged())));
         lines.add(String.format(
                 Locale.ROOT,
-                "it fetched %,d objects by clocks and %,d by trees, %.1f MiB; frames received %.1f MiB, sent %.1f MiB;"
-                        + " %d exchanges done, %d broken off",
+                "it fetched %,d objects by clocks and %,d by trees, %.1f MiB; frames received %.1f "
+                        + "MiB, sent %.1f MiB; %d exchanges completed, %d aborted",
                 traffic.byClocks(),
                 traffic.byTrees(),
                 traffic.objectBytes() / MIB,
@@ -135,7 +135,7 @@ record Findings(
                 traffic.brokenOff()));
         addKeyCheck(lines);
         faults().forEach(fault -> lines.add("BROKEN: " + fault));
-        lines.add(allKept() ? "all promises kept" : "PROMISES BROKEN");
+        lines.add(allKept() ? "all guarantees held" : "PROMISES BROKEN");
         return lines;
     }
 
@@ -150,7 +150,7 @@ record Findings(
                 "to before",
                 "",
                 "failed",
-                "cores of each node, of the generator, of others"));
+                "cores used by each node, the generator, others"));
         Tally before = light.get(Phase.BEFORE);
         for (Phase phase : Phase.values()) {
             Tally tally = light.get(phase);
@@ -187,8 +187,9 @@ record Findings(
     private void addKeyCheck(List<String> lines) {
         lines.add(String.format(
                 Locale.ROOT,
-                "read at it alone, R=1: %,d right, %,d rightly gone, %,d explained by writes without answer; %,d lost,"
-                        + " %,d stale, %,d came back, %,d invented, %,d unread",
+                "read from the restarted node with R=1: %,d correct, %,d correctly deleted, %,d "
+                        + "explained by writes without a reply; %,d lost, %,d stale, %,d came back, %,d "
+                        + "invented, %,d unread",
                 keyCheck.count(Verdict.RIGHT),
                 keyCheck.count(Verdict.RIGHTLY_GONE),
                 keyCheck.count(Verdict.EXPLAINED),

@@ -41,7 +41,7 @@ record Story(long oldKeys, long newKeys, int valueBytes) {
 
     Story {
         if (oldKeys < 0 || newKeys < 1 || valueBytes < PREFIX.length() + 24) {
-            throw new IllegalArgumentException("needs a new key, and values of at least 29 bytes");
+            throw new IllegalArgumentException("at least one new key is required, and values must have at least 29 bytes");
         }
     }
 

@@ -25,7 +25,7 @@ record BackgroundPlan(
 
     BackgroundPlan {
         if (turns < 1 || missedKeys < 1 || connections < 1 || phaseMillis < 1) {
-            throw new IllegalArgumentException("needs a turn, a connection, some time, and a key that is missed");
+            throw new IllegalArgumentException("--turns, --missed, --connections and --seconds must be positive");
         }
     }
 }

@@ -20,32 +20,33 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Measures what clients of three nodes feel of exchanges, scrub, and a node that catches up: two clusters,"
-                    + " one with and one without, in turn."
+            "Measures how anti-entropy, scrub and a node that catches up affect client latency. "
+                    + "Two clusters of three nodes take turns, one with this background work and one "
+                    + "without it."
         })
 public final class BackgroundTest implements Callable<Integer> {
 
-    @Option(names = "--turns", description = "Of each of the two clusters (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--turns", description = "Number of measurements of each cluster (default: ${DEFAULT-VALUE}).")
     private int turns = 5;
 
-    @Option(names = "--keys", description = "Keys of the load (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--keys", description = "Number of keys of the load (default: ${DEFAULT-VALUE}).")
     private long keys = 50_000;
 
-    @Option(names = "--missed", description = "Written while a node stands still (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--missed", description = "Number of keys to write while a node is paused (default: ${DEFAULT-VALUE}).")
     private long missedKeys = 200_000;
 
     @Option(
             names = "--same-keys",
-            description = "These are the keys of the load, so that reads find that the node lacks them, and repair.")
+            description = "Uses the keys of the load as the missed keys, so that reads trigger read repair.")
     private boolean isOfClients;
 
-    @Option(names = "--value-bytes", description = "Size of values (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--value-bytes", description = "Size of each value in bytes (default: ${DEFAULT-VALUE}).")
     private int valueBytes = 100;
 
     @Option(names = "--connections", description = "Of the load (default: ${DEFAULT-VALUE}).")
     private int connections = 50;
 
-    @Option(names = "--reads", description = "Per cent of the load (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--reads", description = "Percentage of reads in the load (default: ${DEFAULT-VALUE}).")
     private int readPercent = 50;
 
     @Option(
@@ -53,15 +54,16 @@ public final class BackgroundTest implements Callable<Integer> {
             description = "Requests per second; 0 for half of what a closed loop reaches (default: ${DEFAULT-VALUE}).")
     private double perSecond;
 
-    @Option(names = "--warm-up", description = "Seconds of load after its start, for each (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--warm-up", description = "Seconds of warm-up for each cluster (default: ${DEFAULT-VALUE}).")
     private double warmUpSeconds = 60;
 
-    @Option(names = "--seconds", description = "Measured in each phase (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seconds", description = "Duration of each measurement in seconds (default: ${DEFAULT-VALUE}).")
     private double phaseSeconds = 15;
 
     @Option(
             names = "--ratio",
-            description = "The most that the median of p99 with may be, by that without (default: ${DEFAULT-VALUE}).")
+            description = "Limit for the median p99 with background work, divided by the median p99 without it "
+                    + "(default: ${DEFAULT-VALUE}).")
     private double ratioMax = 1.25;
 
     @Mixin

@@ -38,13 +38,15 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Loads strings of 100 random bytes with redis-cli --pipe, backs them up beside a client, changes 1 %% of"
-                    + " them, backs them up again, and restores them into a new cluster. Needs Linux."
+            "Loads strings of 100 random bytes with redis-cli --pipe, backs them up under client "
+                    + "load, changes 1 %% of them, backs them up again, and restores them into a new "
+                    + "cluster. Needs Linux."
         },
         footer = {
             "",
-            "Exit code 0: the restore was complete and as fast as redis-cli --pipe, and the second backup uploaded less"
-                    + " than a tenth of the first; 1: otherwise; 2: wrong options."
+            "Exit code 0: the restore was complete and as fast as redis-cli --pipe, and the "
+                    + "second backup uploaded less than a tenth of the first; 1: otherwise; 2: invalid "
+                    + "options."
         })
 public final class BackupCost implements Callable<Integer> {
 

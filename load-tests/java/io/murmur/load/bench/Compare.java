@@ -71,13 +71,14 @@ public final class Compare implements Callable<Integer> {
     @Option(
             names = "--attach",
             split = ",",
-            description = "host:port of servers that run already and speak the Redis protocol; adds target attached.")
+            description = "Adds the target attached, which uses running Redis-compatible servers at these "
+                    + "host:port addresses.")
     private List<String> attach = List.of();
 
-    @Option(names = "--pids", split = ",", description = "Processes of the attached servers, to count their CPU time.")
+    @Option(names = "--pids", split = ",", description = "Process ids of the attached servers, for measuring their CPU time.")
     private List<Long> pids = List.of();
 
-    @Option(names = "--rounds", description = "Measured rounds, medians are over them (default: 3, quick: 2).")
+    @Option(names = "--rounds", description = "Number of measured rounds, of which the median is reported (default: 3, quick: 2).")
     private @Nullable Integer rounds;
 
     @Option(names = "--seconds", description = "Recorded seconds of a round (default: 10, quick: 1.5).")
@@ -89,7 +90,7 @@ public final class Compare implements Callable<Integer> {
     @Option(names = "--keys", description = "Number of keys (default: 1000000, quick: 20000).")
     private @Nullable Long keys;
 
-    @Option(names = "--value-bytes", description = "Size of values (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--value-bytes", description = "Size of each value in bytes (default: ${DEFAULT-VALUE}).")
     private int valueBytes = 100;
 
     @Option(names = "--connections", split = ",", description = "Numbers of connections (default: 50,200).")
@@ -100,39 +101,42 @@ public final class Compare implements Callable<Integer> {
 
     @Option(
             names = "--loose",
-            description = "Also reads that one server answers alone: R = 1, and etcd's serializable ones.")
+            description = "Also measures reads from a single server: R = 1 in Murmur, and serializable reads in"
+                    + " etcd.")
     private boolean looseReads;
 
     @Option(
             names = "--open",
             split = ",",
-            description = "Open loops at these shares of the slowest target's closed loop, 0 for none (default: 0.5).")
+            description = "Runs open loops at these fractions of the slowest target's closed-loop rate; 0 for "
+                    + "none (default: 0.5).")
     private List<Double> openShares = List.of(0.5);
 
-    @Option(names = "--rates", split = ",", description = "Open loops at these rates, requests per second.")
+    @Option(names = "--rates", split = ",", description = "Runs open loops at these rates, in requests per second.")
     private List<Double> openRates = List.of();
 
-    @Option(names = "--threads", description = "Threads of the generator (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--threads", description = "Number of threads of the load generator (default: ${DEFAULT-VALUE}).")
     private int threads = 1;
 
-    @Option(names = "--quick", description = "A look in under two minutes; its figures are no result.")
+    @Option(names = "--quick", description = "Runs a trial of under two minutes, which is too short for reliable figures.")
     private boolean quick;
 
     @Option(
             names = "--profile",
-            description = "Afterwards profiles the targets that are JVMs: CPU by stage, recordings beside the data.")
+            description = "Afterwards, reports the CPU time by stage for targets that are JVMs. The recordings "
+                    + "are saved next to the data.")
     private boolean profile;
 
-    @Option(names = "--data", description = "Folder for the data of the servers (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--data", description = "Directory for the servers' data (default: ${DEFAULT-VALUE}).")
     private Path data = Path.of("target/load-data");
 
-    @Option(names = "--results", description = "Folder for the report (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--results", description = "Directory for the report (default: ${DEFAULT-VALUE}).")
     private Path resultsFolder = Path.of("load-tests/results");
 
-    @Option(names = "--murmur", description = "Start script of Murmur (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--murmur", description = "Murmur's start script (default: ${DEFAULT-VALUE}).")
     private Path murmur = Path.of("bin/murmur");
 
-    @Option(names = "--before", description = "Start script of another build of Murmur; adds target before.")
+    @Option(names = "--before", description = "Adds the target before, which uses this start script of another Murmur build.")
     private @Nullable Path before;
 
     public static void main(String[] arguments) {

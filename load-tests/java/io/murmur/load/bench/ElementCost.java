@@ -43,7 +43,7 @@ public final class ElementCost implements Callable<Integer> {
             description = "Measured turns of 100 changes, after twice as many to warm up (default: ${DEFAULT-VALUE}).")
     private int rounds = 30;
 
-    @Option(names = "--data", description = "Folder for the data of the servers (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--data", description = "Directory for the servers' data (default: ${DEFAULT-VALUE}).")
     private Path data = Path.of("target/element-cost");
 
     private final Random random = new Random(1);

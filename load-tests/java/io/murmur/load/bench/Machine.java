@@ -50,7 +50,7 @@ public final class Machine {
         FileStore store = Files.getFileStore(folder);
         if (store.type().equals("tmpfs") || store.type().equals("ramfs")) {
             throw new IOException(
-                    folder + " is in memory (" + store.type() + "): choose a folder on a disk with --data");
+                    folder + " is in memory (" + store.type() + "): choose a directory on a disk with --data");
         }
         return "data on " + store.type() + " of " + store.name();
     }

@@ -33,7 +33,7 @@ public final class Meter implements Watch {
         try {
             before = read();
         } catch (IOException e) {
-            throw new UncheckedIOException("a measured process is gone", e);
+            throw new UncheckedIOException("a measured process has exited", e);
         }
         effort = readEffort();
     }
@@ -55,7 +55,7 @@ public final class Meter implements Watch {
                 memoryMib = Math.max(memoryMib, Usage.memoryMib(pid, "VmRSS"));
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("a measured process is gone", e);
+            throw new UncheckedIOException("a measured process has exited", e);
         }
         effort = readEffort().since(effort);
     }

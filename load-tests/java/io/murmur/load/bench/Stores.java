@@ -54,7 +54,7 @@ public final class Stores implements AutoCloseable {
         try {
             answer = Commands.run(question);
         } catch (IOException e) {
-            descriptions.add(name + " is not installed and left out");
+            descriptions.add(name + " is not installed, and is skipped");
             return;
         }
         if (answer.exit() != 0) {

@@ -65,13 +65,13 @@ public final class CachingTest implements Callable<Integer> {
     @Parameters(paramLabel = "NAME", description = "lettuce, node-redis and redis-py by default.")
     private List<String> names = new ArrayList<>();
 
-    @Option(names = "--seconds", description = "Of writing in each phase (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seconds", description = "Seconds of writing in each phase (default: ${DEFAULT-VALUE}).")
     private int seconds = 5;
 
-    @Option(names = "--data", description = "Folder for the data of the nodes (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--data", description = "Directory for the nodes' data (default: ${DEFAULT-VALUE}).")
     private Path data = Path.of("target/caching-data");
 
-    @Option(names = "--murmur", description = "Start script of Murmur (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--murmur", description = "Murmur's start script (default: ${DEFAULT-VALUE}).")
     private Path murmur = Path.of("bin/murmur");
 
     private record Write(String phase, long acknowledgedMillis) {}

@@ -52,7 +52,7 @@ record ClientResult(
         if (fault.isEmpty() && steps < STEPS) {
             fault = "it ended after " + steps + " steps";
         } else if (fault.isEmpty() && Math.max(outage, comeback) > gapMax) {
-            fault = "it stood still for more than " + gapMax + " s";
+            fault = "it stalled for more than " + gapMax + " s";
         }
         return new ClientResult(name, version, steps, outage, comeback, fault, true);
     }

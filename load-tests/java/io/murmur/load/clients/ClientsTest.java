@@ -19,32 +19,36 @@ import picocli.CommandLine.Parameters;
         name = "load-tests/run clients",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Lets Redis clients of other languages tell their story on three nodes, one of which is killed.")
+        description = "Runs test programs with Redis client libraries of several languages against three "
+                + "nodes, and kills one node.")
 public final class ClientsTest implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "NAME",
-            description = "Folders of load-tests/checks/clients.d; all that are installed by default.")
+            description = "Clients to test, as directory names in load-tests/checks/clients.d (default: all "
+                    + "installed clients).")
     private List<String> names = new ArrayList<>();
 
-    @Option(names = "--steady", description = "Seconds before a node is killed, and after (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--steady", description = "Seconds of load before the node is killed, and after it has restarted "
+            + "(default: ${DEFAULT-VALUE}).")
     private double steadySeconds = 2;
 
-    @Option(names = "--dead", description = "Seconds the node stays away (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--dead", description = "Seconds that the node stays down (default: ${DEFAULT-VALUE}).")
     private double deadSeconds = 10;
 
-    @Option(names = "--gap", description = "Seconds a client may stand still (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--gap", description = "Seconds that a client may stall (default: ${DEFAULT-VALUE}).")
     private double gapSeconds = 8;
 
     @Option(
             names = "--record",
-            description = "Instead write down how the clients introduce themselves, as transcripts for HandshakeTest.")
+            description = "Records the clients' handshakes as transcripts for HandshakeTest, instead of testing"
+                    + " the clients.")
     private boolean isRecording;
 
-    @Option(names = "--data", description = "Folder for the data of the nodes (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--data", description = "Directory for the nodes' data (default: ${DEFAULT-VALUE}).")
     private Path data = Path.of("target/clients-data");
 
-    @Option(names = "--murmur", description = "Start script of Murmur (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--murmur", description = "Murmur's start script (default: ${DEFAULT-VALUE}).")
     private Path murmur = Path.of("bin/murmur");
 
     public static void main(String[] arguments) {

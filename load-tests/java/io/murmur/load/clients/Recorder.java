@@ -67,9 +67,9 @@ final class Recorder {
         List<Conversation> heard = Conversation.different(
                 proxies.stream().flatMap(ear -> ear.conversations().stream()).toList());
         if (heard.isEmpty()) {
-            return name + ": asks for data at once";
+            return name + ": accesses data without a handshake";
         }
-        List<String> lines = new ArrayList<>(List.of("# " + client + ", as load-tests/run clients --record heard it."));
+        List<String> lines = new ArrayList<>(List.of("# " + client + ", recorded by load-tests/run clients --record."));
         for (Conversation conversation : heard) {
             if (lines.size() > 1) {
                 lines.add("+");

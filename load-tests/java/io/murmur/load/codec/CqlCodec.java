@@ -99,7 +99,7 @@ public final class CqlCodec implements Codec {
             int head = in.position();
             int bytes = in.getInt(head + 5);
             if (bytes < 0 || bytes > BODY_BYTES_MAX || in.get(head + 1) != 0) {
-                throw new BrokenDialogueException("an answer of " + bytes + " bytes, or with more than was asked for");
+                throw new BrokenDialogueException("a reply of " + bytes + " bytes, or with more than was asked for");
             }
             if (in.remaining() < HEAD_BYTES + bytes) {
                 break;
@@ -121,7 +121,7 @@ public final class CqlCodec implements Codec {
                 }
             }
             case ERROR -> refuse(body);
-            default -> throw new BrokenDialogueException("an answer of kind " + kind);
+            default -> throw new BrokenDialogueException("a reply of kind " + kind);
         }
     }
 
@@ -154,7 +154,7 @@ public final class CqlCodec implements Codec {
         body.get(6, sentence);
         refusal = new String(sentence, StandardCharsets.UTF_8);
         if (!isPrepared()) {
-            throw new BrokenDialogueException("the server prepares nothing: " + refusal);
+            throw new BrokenDialogueException("the server did not prepare the statements: " + refusal);
         }
         finish(Reply.REFUSED);
     }

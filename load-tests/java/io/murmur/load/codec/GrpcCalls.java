@@ -128,7 +128,7 @@ public final class GrpcCalls {
             case SETTINGS -> acknowledge(out, flags, SETTINGS, in.slice(payload, 0));
             case PING -> acknowledge(out, flags, PING, in.slice(payload, bytes));
             case WINDOW_UPDATE -> sendWindowBytes += of == 0 ? in.getInt(payload) & 0x7fffffff : 0;
-            case GO_AWAY -> throw new BrokenDialogueException("the server ends the connection");
+            case GO_AWAY -> throw new BrokenDialogueException("the server is closing the connection");
             default -> {
                 // Header blocks, priorities and unknown frames can be ignored.
             }

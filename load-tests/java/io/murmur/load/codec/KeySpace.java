@@ -26,7 +26,7 @@ public final class KeySpace {
     public KeySpace(long keys, int valueBytes) {
         if (keys < 1 || valueBytes < 1 || valueBytes > VALUE_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "needs at least one key, and values of 1 to " + VALUE_BYTES_MAX + " bytes");
+                    "at least one key is required, and values must have 1 to " + VALUE_BYTES_MAX + " bytes");
         }
         this.keys = keys;
         this.valueBytes = valueBytes;

@@ -66,7 +66,7 @@ final class TlsChannel implements ByteChannel {
             record = decrypt(target);
         }
         if (record.getStatus() == SSLEngineResult.Status.BUFFER_OVERFLOW) {
-            throw new SSLException("no space for an answer of " + arrived.position() + " encrypted bytes");
+            throw new SSLException("no space for a reply of " + arrived.position() + " encrypted bytes");
         }
         return ended || engine.isInboundDone() ? -1 : target.position() - start;
     }

@@ -95,7 +95,7 @@ final class CrowdDrill {
         try (Crowd crowd = new Crowd(fleet.address(0), manner, manner.sizeOf(plan.crowd()))) {
             Tally others = load(plan.perSecond(), plan.phaseMillis(), Round.Aim.MEASURE);
             if (manner == Manner.BLOCKED && crowd.received() > 0) {
-                throw new IOException("clients that should be blocked were answered");
+                throw new IOException("clients that should be blocked got a reply");
             }
             note(manner.label(), others, crowd.connected(), crowd.refused(), cut);
         }

@@ -39,10 +39,10 @@ record CrowdImpact(String what, Tally others, long come, long refused, long open
     List<String> faults(CrowdPlan plan) {
         List<String> faults = new ArrayList<>();
         if (failed() > 0) {
-            faults.add(what + ": " + failed() + " requests of others failed " + others.refusal());
+            faults.add(what + ": " + failed() + " requests of regular clients failed " + others.refusal());
         }
         if (others.latencyMillis(100) > plan.waitMillisMax()) {
-            faults.add(String.format(Locale.ROOT, "%s: somebody waited for %.0f ms", what, others.latencyMillis(100)));
+            faults.add(String.format(Locale.ROOT, "%s: a regular client waited for %.0f ms", what, others.latencyMillis(100)));
         }
         if (refused > 0) {
             faults.add(what + ": " + refused + " connections could not be made");

@@ -22,8 +22,9 @@ import picocli.CommandLine.Option;
         name = "load-tests/run many-clients",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Measures what clients feel while thousands of others stay idle, come and go, stop in the middle"
-                + " of a command, read nothing, get messages, or wait for a list.")
+        description = "Measures the latency of regular clients while thousands of other clients stay idle, "
+                + "connect and disconnect, stop in the middle of a command, do not read replies, "
+                + "subscribe, or block on a list.")
 public final class CrowdTest implements Callable<Integer> {
 
     /// The protocol of the default namespace, which determines the crowds that are used.
@@ -41,33 +42,34 @@ public final class CrowdTest implements Callable<Integer> {
     @Option(
             names = "--protocol",
             description =
-                    "Of the default namespace: raft for blocked clients and subscribers, active for the other crowds"
-                            + " (default: both).")
+                    "Protocol of the default namespace: raft for blocked clients and subscribers, active "
+                            + "for the other crowds (default: both).")
     private List<Protocol> protocols = new ArrayList<>(List.of(Protocol.values()));
 
-    @Option(names = "--crowd", description = "Idle clients; a storm has as many at once (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--crowd", description = "Number of idle clients, and of simultaneous clients in a connection storm "
+            + "(default: ${DEFAULT-VALUE}).")
     private int crowd = 10_000;
 
     @Option(names = "--connections", description = "Of the others (default: ${DEFAULT-VALUE}).")
     private int connections = 30;
 
-    @Option(names = "--rate", description = "Their reads and writes per second (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--rate", description = "Requests per second of the regular clients (default: ${DEFAULT-VALUE}).")
     private double perSecond = 500;
 
     @Option(
             names = "--warm-up",
-            description = "Seconds of them before anything is measured (default: ${DEFAULT-VALUE}).")
+            description = "Seconds of warm-up before the first measurement (default: ${DEFAULT-VALUE}).")
     private double warmUpSeconds = 40;
 
-    @Option(names = "--seconds", description = "For which each crowd is there (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seconds", description = "Seconds that each crowd stays connected (default: ${DEFAULT-VALUE}).")
     private double phaseSeconds = 20;
 
-    @Option(names = "--rss", description = "MiB of memory that the node may take (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--rss", description = "Memory limit for the node, in MiB (default: ${DEFAULT-VALUE}).")
     private long rssMibMax = 512;
 
     @Option(
             names = "--wait",
-            description = "Most milliseconds for an answer; a command may take as long (default: ${DEFAULT-VALUE}).")
+            description = "Longest allowed wait for a reply, in milliseconds (default: ${DEFAULT-VALUE}).")
     private double waitMillisMax = 5_000;
 
     @Mixin
@@ -100,7 +102,7 @@ public final class CrowdTest implements Callable<Integer> {
                 }
             }
         }
-        lines.addAll(faults.isEmpty() ? List.of("The others were served as promised.") : faults);
+        lines.addAll(faults.isEmpty() ? List.of("The regular clients were served within the limits.") : faults);
         options.tell(lines);
         return faults.isEmpty() ? 0 : 1;
     }

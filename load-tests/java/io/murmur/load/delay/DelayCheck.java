@@ -86,7 +86,7 @@ public final class DelayCheck {
                 "client",
                 "account",
                 "differ",
-                "its part of the account");
+                "its share of the trace");
         try (RespClient client = new RespClient(address(0), TIMEOUT_MILLIS)) {
             for (int i = 0; i < 200; i++) {
                 ReportedTrace.of(client, "SET", "warm:" + i, "v");

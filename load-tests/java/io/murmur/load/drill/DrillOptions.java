@@ -17,15 +17,15 @@ public final class DrillOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec drill = CommandSpec.create();
 
-    @Option(names = "--data", description = "Folder for the data of the nodes (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--data", description = "Directory for the nodes' data (default: ${DEFAULT-VALUE}).")
     private Path data;
 
-    @Option(names = "--report", description = "Where the report goes, beside the screen.")
+    @Option(names = "--report", description = "File for the report, which is also printed.")
     private Path report;
 
     @Option(
             names = {"--murmur", "--program"},
-            description = "Start script of Murmur (default: ${DEFAULT-VALUE}).")
+            description = "Murmur's start script (default: ${DEFAULT-VALUE}).")
     private Path murmur = Path.of("bin/murmur");
 
     /// Creates the options with these default paths for the data and the report.

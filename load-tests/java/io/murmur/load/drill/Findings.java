@@ -73,7 +73,7 @@ public final class Findings {
                 .filter(event -> event.isWrite() && event.isAcknowledged())
                 .count();
         say(writes + " acknowledged writes of " + keys + ", " + verdict.reads() + " reads judged, " + verdict.late()
-                + " showed an unanswered write beside acknowledged ones (allowed)");
+                + " returned a write without a reply after newer acknowledged writes (allowed)");
         verdict.violations().forEach(violation -> fault(keys + ": " + violation));
         if (writes == 0) {
             fault("no write was acknowledged: nothing was tested");
@@ -88,7 +88,7 @@ public final class Findings {
     public List<String> report() {
         List<String> report = new ArrayList<>(lines);
         faults.stream().limit(SHOWN_MAX).forEach(fault -> report.add("BROKEN: " + fault));
-        report.add(faults.size() + " faults: " + (allKept() ? "all promises were kept" : "PROMISES BROKEN"));
+        report.add(faults.size() + " faults: " + (allKept() ? "all guarantees held" : "PROMISES BROKEN"));
         return report;
     }
 }

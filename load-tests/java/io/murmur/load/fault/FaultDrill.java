@@ -97,7 +97,7 @@ final class FaultDrill {
         // Replicas can agree only after the load has stopped, because writes keep them different.
         Commands.Ended cuts = awaitNoCut();
         if (cuts.exit() != 0) {
-            faults.add("murmur cuts: not all nodes have come together again");
+            faults.add("murmur cuts: not all nodes have synchronised again");
         }
         List<Event> reads = readAll(load, faults);
         Checker.Verdict verdict = Checker.check(
@@ -171,7 +171,7 @@ final class FaultDrill {
                     members,
                     workers.errors());
         } catch (ExecutionException | InterruptedException e) {
-            throw new IOException("nobody knows when service was back", e);
+            throw new IOException("the time at which service resumed is unknown", e);
         }
     }
 
@@ -266,19 +266,19 @@ final class FaultDrill {
             boolean isAlone = seen.written().stream()
                     .noneMatch(write -> write.node() == node && write.isAcknowledged() && isWithin(write, seen));
             if (seen.fault().divides(all.size()) && isAlone) {
-                faults.add("no write through node " + node + " was acknowledged with one replica being enough");
+                faults.add("no write through node " + node + " was acknowledged with W = 1");
             }
         }
         if (seen.servedNanos().isEmpty()) {
             faults.add("not all nodes took writes " + plan.readyMillis() + " ms after the heal");
         }
         if (seen.moments().all().isEmpty()) {
-            faults.add("not all nodes showed what had been written before the heal");
+            faults.add("not all nodes returned the writes from before the network healed");
         }
         OptionalDouble first = seconds(seen.healNanos(), seen.moments().first());
         if (plan.firstMillis() > 0 && first.isPresent() && first.getAsDouble() * 1000 > plan.firstMillis()) {
             faults.add(
-                    "nothing written on one side was shown on the other for more than " + plan.firstMillis() + " ms");
+                    "no write crossed the healed network partition for more than " + plan.firstMillis() + " ms");
         }
         return faults;
     }

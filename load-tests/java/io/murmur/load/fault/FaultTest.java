@@ -33,9 +33,10 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Cuts, slows and breaks networks, processes, clocks and disks of real nodes under load, and checks what"
-                    + " clients were promised.",
-            "Needs root, iproute2 and iptables; gcc for faults of disks, faketime for faults of clocks."
+            "Injects network, process, clock and disk faults into real nodes under load, and "
+                    + "checks the guarantees for clients.",
+            "Needs root, iproute2 and iptables; disk faults need gcc, and clock faults need "
+                    + "faketime."
         })
 public final class FaultTest implements Callable<Integer> {
 
@@ -43,45 +44,45 @@ public final class FaultTest implements Callable<Integer> {
 
     private static final int SMALL_DATA_DIRECTORY_MIB = 700;
 
-    @Option(names = "--faults", split = ",", description = "Which, in which order; default: all that make sense here.")
+    @Option(names = "--faults", split = ",", description = "The faults to inject, in order (default: all that apply to this cluster).")
     private List<String> names = List.of();
 
-    @Option(names = "--nodes", description = "How many nodes, three replicas to a key (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--nodes", description = "Number of nodes. Each key has three replicas (default: ${DEFAULT-VALUE}).")
     private int nodes = 3;
 
     @Option(names = "--seconds", description = "How long each fault lasts (default: ${DEFAULT-VALUE}).")
     private double faultSeconds = 60;
 
-    @Option(names = "--steady", description = "Seconds of load before and after each (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--steady", description = "Seconds of load before and after each fault (default: ${DEFAULT-VALUE}).")
     private double steadySeconds = 5;
 
-    @Option(names = "--minutes", description = "Goes through the faults again for so long (default: once).")
+    @Option(names = "--minutes", description = "Repeats the faults for this number of minutes (default: run them once).")
     private double minutes = 0;
 
     @Option(
             names = "--retries",
-            description = "net.ipv4.tcp_retries2 of the nodes (default: ${DEFAULT-VALUE}, as Linux has it).")
+            description = "net.ipv4.tcp_retries2 of the nodes (default: ${DEFAULT-VALUE}, as in Linux).")
     private int retries = 15;
 
     @Option(
             names = "--first",
-            description = "Seconds in which the first write must cross a healed cut; 0: no limit (default:"
-                    + " ${DEFAULT-VALUE}).")
+            description = "Seconds in which the first write must cross a healed network partition; 0 for no "
+                    + "limit (default: ${DEFAULT-VALUE}).")
     private double firstSeconds = 5;
 
-    @Option(names = "--keys", description = "Keys beside the hot one (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--keys", description = "Number of keys, not counting the hot key (default: ${DEFAULT-VALUE}).")
     private int keys = 500;
 
-    @Option(names = "--workers", description = "Clients of each node (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--workers", description = "Number of clients per node (default: ${DEFAULT-VALUE}).")
     private int workersPerNode = 2;
 
-    @Option(names = "--think", description = "Microseconds between operations of a client (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--think", description = "A client's pause between operations, in microseconds (default: ${DEFAULT-VALUE}).")
     private int thinkMicros = 4_000;
 
     @Mixin
     private DrillOptions options = new DrillOptions("target/fault-data", "load-tests/results/fault-test.txt");
 
-    @Option(names = "--short-lived", description = "Runs nodes without the second compiler.")
+    @Option(names = "--short-lived", description = "Runs nodes without the second JIT compiler.")
     private boolean shortLived;
 
     /// Runs the test in an [Enclosure], which is a set of private Linux namespaces.
@@ -175,7 +176,7 @@ public final class FaultTest implements Callable<Integer> {
                     allKept &= outcome.allKept();
                 }
             } while (System.nanoTime() < untilNanos);
-            lines.add(allKept ? "all promises kept" : "PROMISES BROKEN");
+            lines.add(allKept ? "all guarantees held" : "PROMISES BROKEN");
         }
         return allKept;
     }

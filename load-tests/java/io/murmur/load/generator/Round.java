@@ -47,10 +47,10 @@ public record Round(
 
     public Round {
         if (addresses.isEmpty() || threads < 1 || connections < threads || millis < 1 || perSecond < 0) {
-            throw new IllegalArgumentException("needs an address, and a connection for each thread");
+            throw new IllegalArgumentException("a round needs an address, and a connection for each thread");
         }
         if (depth < 1 || (aim == Aim.FLOOD && perSecond == 0)) {
-            throw new IllegalArgumentException("needs a request under way, and a flood needs a rate");
+            throw new IllegalArgumentException("the depth must be at least 1, and a flood needs a rate");
         }
     }
 

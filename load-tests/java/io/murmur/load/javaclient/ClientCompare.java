@@ -22,9 +22,9 @@ import picocli.CommandLine.Option;
         description = {
             "Compares the throughput of Murmur's Java client, without and with its near cache, with that of Lettuce's"
                     + " cluster client. Then measures for how long the cache is stale, also while nodes fail.",
-            "Network partitions need root, iproute2 and iptables, and are left out without them."
+            "Network partitions need root, iproute2 and iptables, and are skipped without them."
         },
-        footer = {"", "Exit code 0: all goals were met; 1: some were not; 2: wrong options."})
+        footer = {"", "Exit code 0: all goals were met; 1: some were not; 2: invalid options."})
 public final class ClientCompare implements Callable<Integer> {
 
     private enum Part {
@@ -36,13 +36,13 @@ public final class ClientCompare implements Callable<Integer> {
     private final boolean hasNetworks;
     private final Findings findings = new Findings();
 
-    @Option(names = "--parts", split = ",", description = "Some of throughput, cache and staleness (default: all).")
+    @Option(names = "--parts", split = ",", description = "The parts to run: throughput, cache or staleness (default: all).")
     private List<Part> parts = List.of(Part.values());
 
     @Option(
             names = "--namespaces",
             split = ",",
-            description = "Some of raft, spread, paxos and active (default: ${DEFAULT-VALUE}).")
+            description = "The namespaces to use: raft, spread, paxos or active (default: ${DEFAULT-VALUE}).")
     private List<Namespace> namespaces = List.of(Namespace.RAFT, Namespace.PAXOS, Namespace.ACTIVE);
 
     @Option(names = "--keys", description = "Keys in each namespace (default: ${DEFAULT-VALUE}).")

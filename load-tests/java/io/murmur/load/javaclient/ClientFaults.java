@@ -27,9 +27,9 @@ import picocli.CommandLine.Option;
         description = {
             "Increments counters through Murmur's Java client and through Lettuce, while nodes are killed, paused, cut"
                     + " off, added and removed. Checks how often each increment was applied.",
-            "Network partitions need root, iproute2 and iptables, and are left out without them."
+            "Network partitions need root, iproute2 and iptables, and are skipped without them."
         },
-        footer = {"", "Exit code 0: Murmur's client kept all promises; 1: it did not; 2: wrong options."})
+        footer = {"", "Exit code 0: Murmur's client met all guarantees; 1: it did not; 2: invalid options."})
 public final class ClientFaults implements Callable<Integer> {
 
     private static final long CALM_MILLIS = 2_000;
@@ -42,8 +42,8 @@ public final class ClientFaults implements Callable<Integer> {
 
     @Option(
             names = "--increments",
-            description = "The faults are repeated until Murmur's client has sent so many in each namespace"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description = "The faults are repeated until Murmur's client has sent this number of increments in "
+                    + "each namespace (default: ${DEFAULT-VALUE}).")
     private int increments = 100_000;
 
     @Option(names = "--rate", description = "Increments per second, client and namespace (default: ${DEFAULT-VALUE}).")

@@ -36,7 +36,7 @@ record Findings(List<String> counts, Checker.Verdict verdict, List<String> fault
         counts.add(count(history, Event.Kind.DELETE, "deletes"));
         counts.add(count(history, Event.Kind.READ, "reads under load"));
         counts.add(reads.size() + " reads afterwards, through every node and with every pair of nodes");
-        counts.add(verdict.late() + " reads showed an unanswered write beside acknowledged ones (allowed)");
+        counts.add(verdict.late() + " reads returned a write without a reply after newer acknowledged writes (allowed)");
         evidence.outages()
                 .forEach(outage -> judge(outage, nodes, history, plan.gapMillis())
                         .forEach((gap, isLong) -> {
@@ -85,7 +85,7 @@ record Findings(List<String> counts, Checker.Verdict verdict, List<String> fault
         faults.stream().limit(SHOWN_MAX).forEach(fault -> lines.add("BROKEN: " + fault));
         verdict.violations().stream().limit(SHOWN_MAX).forEach(violation -> lines.add("BROKEN: " + violation));
         lines.add(verdict.reads() + " reads judged, " + verdict.violations().size() + " violations, " + faults.size()
-                + " other faults: " + (allKept() ? "all promises kept" : "PROMISES BROKEN"));
+                + " other faults: " + (allKept() ? "all guarantees held" : "PROMISES BROKEN"));
         return lines;
     }
 

@@ -17,19 +17,19 @@ import picocli.CommandLine.Option;
         name = "load-tests/run kill-test",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Kills nodes under load and checks what clients were promised.")
+        description = "Kills nodes under load and checks the guarantees for clients.")
 public final class KillTest implements Callable<Integer> {
 
-    @Option(names = "--keys", description = "Keys beside the hot one (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--keys", description = "Number of keys, not counting the hot key (default: ${DEFAULT-VALUE}).")
     private int keys = 2_000;
 
-    @Option(names = "--value-bytes", description = "Size of values (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--value-bytes", description = "Size of each value in bytes (default: ${DEFAULT-VALUE}).")
     private int valueBytes = 100;
 
-    @Option(names = "--workers", description = "Clients of each node (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--workers", description = "Number of clients per node (default: ${DEFAULT-VALUE}).")
     private int workersPerNode = 4;
 
-    @Option(names = "--think", description = "Microseconds between operations of a client (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--think", description = "A client's pause between operations, in microseconds (default: ${DEFAULT-VALUE}).")
     private int thinkMicros = 1_000;
 
     @Option(names = "--steady", description = "Seconds of load between kills (default: ${DEFAULT-VALUE}).")
@@ -38,25 +38,25 @@ public final class KillTest implements Callable<Integer> {
     @Option(names = "--down", description = "Seconds a killed node stays down (default: ${DEFAULT-VALUE}).")
     private double downSeconds = 6;
 
-    @Option(names = "--away", description = "Seconds the last one stays away (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--away", description = "Seconds that the last killed node stays down (default: ${DEFAULT-VALUE}).")
     private double awaySeconds = 60;
 
     @Option(names = "--ready", description = "Seconds in which a started node must serve (default: ${DEFAULT-VALUE}).")
     private double readySeconds = 60;
 
-    @Option(names = "--timeout", description = "Seconds a client waits for an answer (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--timeout", description = "Seconds that a client waits for a reply (default: ${DEFAULT-VALUE}).")
     private double timeoutSeconds = 5;
 
     @Option(
             names = "--gap",
-            description = "Seconds without acknowledged writes that are allowed while a majority lives"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description = "Longest allowed time without an acknowledged write while a majority is up, in "
+                    + "seconds (default: ${DEFAULT-VALUE}).")
     private double gapSeconds = 2;
 
-    @Option(names = "--data", description = "Folder for the data of the nodes (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--data", description = "Directory for the nodes' data (default: ${DEFAULT-VALUE}).")
     private Path data = Path.of("target/kill-data");
 
-    @Option(names = "--murmur", description = "Start script of Murmur (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--murmur", description = "Murmur's start script (default: ${DEFAULT-VALUE}).")
     private Path murmur = Path.of("bin/murmur");
 
     public static void main(String[] arguments) {

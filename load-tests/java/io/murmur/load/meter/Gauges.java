@@ -55,7 +55,7 @@ public record Gauges(Map<String, Double> values) {
                 .map(Map.Entry::getValue)
                 .toList();
         if (series.isEmpty()) {
-            throw new NoSuchElementException("the node shows no metric " + metric);
+            throw new NoSuchElementException("the node has no metric " + metric);
         }
         return (long) series.stream().mapToDouble(Double::doubleValue).sum();
     }

@@ -148,10 +148,10 @@ final class MovesDrill {
         PlanDocument.Progress running = show().running();
         cut.heal();
         if (running == null) {
-            findings.fault("the plan has ended before the network was healed: give it more --keys");
+            findings.fault("the plan has ended before the network was healed: increase --keys");
         } else {
             findings.say("nodes " + plan.cutOff() + " were cut off; at the heal " + running.movesLeft() + " of "
-                    + running.moves() + " moves were left, " + running.movesUnderWay() + " of them under way");
+                    + running.moves() + " moves were left, " + running.movesUnderWay() + " of them in progress");
         }
     }
 

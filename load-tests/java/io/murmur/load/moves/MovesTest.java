@@ -28,11 +28,12 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Grows a cluster under load from 3 to 5 nodes, shrinks it to 3 others, and replaces a disk. Checks what"
-                    + " clients were promised.",
-            "The network partition needs root, iproute2 and iptables, and is left out without them."
+            "Grows a cluster under load from 3 to 5 nodes, shrinks it to 3 others, and replaces a"
+                    + " disk. Checks the guarantees for clients.",
+            "The network partition needs root, iproute2 and iptables, and is skipped without "
+                    + "them."
         },
-        footer = {"", "Exit code 0: all promises were kept; 1: some were not; 2: wrong options."})
+        footer = {"", "Exit code 0: all guarantees held; 1: a guarantee was violated; 2: invalid options."})
 public final class MovesTest implements Callable<Integer> {
 
     private static final int RETRIES = 15;
@@ -44,7 +45,7 @@ public final class MovesTest implements Callable<Integer> {
     @Option(names = "--keys", description = "Keys of each of the three namespaces (default: ${DEFAULT-VALUE}).")
     private int keys = 10_000;
 
-    @Option(names = "--bytes", description = "Size of a value (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--bytes", description = "Size of each value in bytes (default: ${DEFAULT-VALUE}).")
     private int valueBytes = 1_000;
 
     @Option(names = "--partitions", description = "Partitions of the cluster (default: ${DEFAULT-VALUE}).")
@@ -55,7 +56,7 @@ public final class MovesTest implements Callable<Integer> {
             description = "murmur.exchange.bytes-per-second of the nodes (default: ${DEFAULT-VALUE}).")
     private String rate = "16 MiB";
 
-    @Option(names = "--think", description = "Microseconds between operations of a client (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--think", description = "A client's pause between operations, in microseconds (default: ${DEFAULT-VALUE}).")
     private int thinkMicros = 40_000;
 
     @Option(
@@ -69,13 +70,14 @@ public final class MovesTest implements Callable<Integer> {
     @Option(
             names = "--cut-off",
             split = ",",
-            description = "Nodes on one side of it, while 5 joins and 0 leaves (default: ${DEFAULT-VALUE}).")
+            description = "Nodes on one side of the network partition, which occurs while 5 joins and 0 leaves "
+                    + "(default: ${DEFAULT-VALUE}).")
     private List<Integer> cutOff = List.of(1, 5);
 
     @Option(
             names = "--limit",
-            description = "Seconds in which a node must serve, a plan end, and replicas agree (default:"
-                    + " ${DEFAULT-VALUE}).")
+            description = "Timeout in seconds for a node to serve, for a plan to finish, and for replicas to "
+                    + "agree (default: ${DEFAULT-VALUE}).")
     private double limitSeconds = 300;
 
     @Mixin
@@ -132,7 +134,7 @@ public final class MovesTest implements Callable<Integer> {
 
     private MovesPlan plan() {
         if (keys < 1 || cutOff.stream().anyMatch(node -> node < 0 || node >= MovesDrill.NODES)) {
-            throw new IllegalArgumentException("--keys is at least 1, and --cut-off names nodes from 0 to 5");
+            throw new IllegalArgumentException("--keys must be at least 1, and --cut-off must name nodes from 0 to 5");
         }
         return new MovesPlan(
                 new Load("", keys, valueBytes, 1, thinkMicros, TIMEOUT_MILLIS),

@@ -37,13 +37,13 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Plays a careless operator on a cluster with every kind of namespace. Checks that nothing acknowledged is"
-                    + " lost or doubled, that commands did what they said, that logs stay bounded, and that everything"
-                    + " serves in the end.",
+            "Makes a careless operator's mistakes on a cluster with every kind of namespace. "
+                    + "Checks that no acknowledged write is lost or applied twice, that commands did what "
+                    + "they reported, that logs stay bounded, and that everything serves in the end.",
             "Network partitions need root, iproute2 and iptables, and wrong clocks need libfaketime. Without them these"
                     + " actions are skipped."
         },
-        footer = {"", "Exit code 0: all promises were kept; 1: some were not; 2: wrong options."})
+        footer = {"", "Exit code 0: all guarantees held; 1: a guarantee was violated; 2: invalid options."})
 public final class CarelessOperator implements Callable<Integer> {
 
     private static final int TCP_RETRIES = 15;
@@ -53,15 +53,15 @@ public final class CarelessOperator implements Callable<Integer> {
     /// The reason why this machine cannot partition the network; empty if it can.
     private final String networkObstacle;
 
-    @Option(names = "--seed", description = "Decides the steps (default: a random one).")
+    @Option(names = "--seed", description = "Seed that determines the steps (default: random).")
     private long seed = ThreadLocalRandom.current().nextInt(1_000_000);
 
     @Option(
             names = "--minutes",
-            description = "No step begins after this time (default: 10, or no limit with --steps).")
+            description = "No step starts after this number of minutes (default: 10, or no limit with --steps).")
     private @Nullable Double minutes;
 
-    @Option(names = "--steps", description = "The most steps (default: no limit).")
+    @Option(names = "--steps", description = "Maximum number of steps (default: no limit).")
     private @Nullable Integer steps;
 
     @Option(names = "--from", description = "Nodes at the start, 1 or 3 (default: 1 for an odd seed, else 3).")
@@ -86,12 +86,13 @@ public final class CarelessOperator implements Callable<Integer> {
             names = "--without",
             split = ",",
             paramLabel = "SAFEGUARD",
-            description = "Switches these safeguards off in all nodes, to see whether the drill notices.")
+            description = "Disables these safeguards in all nodes, to test whether the drill detects that.")
     private List<Safeguard> off = List.of();
 
     @Option(
             names = "--patience",
-            description = "Seconds to wait for anything that must happen (default: ${DEFAULT-VALUE}).")
+            description = "Timeout in seconds for each condition that the drill waits for "
+                    + "(default: ${DEFAULT-VALUE}).")
     private int patienceSeconds = 180;
 
     @Mixin

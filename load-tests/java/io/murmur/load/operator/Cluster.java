@@ -209,7 +209,7 @@ final class Cluster {
     /// @throws IOException if a ledger has a violation, or if a node has exited unexpectedly
     void supervise() throws IOException {
         if (!ledgers.violations().isEmpty()) {
-            throw new IOException("a read has contradicted what clients were told");
+            throw new IOException("a read contradicts the replies that clients got for their writes");
         }
         for (int node : List.copyOf(expectedUp)) {
             if (!fleet.isRunning(node)) {
@@ -221,7 +221,7 @@ final class Cluster {
     private void restartEnded(int node) throws IOException {
         String words = fleet.lastWords(node).strip();
         if (!onOldDisk.contains(node)) {
-            throw new IOException(MurmurFleet.name(node) + " has ended by itself:\n" + words);
+            throw new IOException(MurmurFleet.name(node) + " has exited by itself:\n" + words);
         }
         say(MurmurFleet.name(node) + " has ended: " + words.substring(words.lastIndexOf('\n') + 1));
         fleet.kill(node);

@@ -109,12 +109,12 @@ final class DiskLosses {
         ledgers.acceptLossOfOneDisk(taken);
         cluster.startOnOldDisk(victim);
         // Murmur can detect the old disk only while a node with newer information is up.
-        cluster.await(MurmurFleet.name(victim) + " has heard the others", () -> hasHeard(victim, witness));
+        cluster.await(MurmurFleet.name(victim) + " has heard from the other nodes", () -> hasHeard(victim, witness));
         cluster.pass(TEMPT_MILLIS);
 
         cluster.kill(witness);
         cluster.start(absent);
-        cluster.await(MurmurFleet.name(absent) + " has heard the others", () -> hasHeard(absent, victim));
+        cluster.await(MurmurFleet.name(absent) + " has heard from the other nodes", () -> hasHeard(absent, victim));
         cluster.pass(TEMPT_MILLIS);
         inspection.readIfServed(absent);
         cluster.start(witness);

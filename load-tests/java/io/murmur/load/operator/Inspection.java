@@ -54,7 +54,7 @@ final class Inspection {
         checkApplications();
         cluster.insist(cluster.shuffled(random).getFirst(), "verify");
         for (int node : cluster.members()) {
-            cluster.await(MurmurFleet.name(node) + " says that all members are whole", () -> gapSeenBy(node));
+            cluster.await(MurmurFleet.name(node) + " reports that all members are healthy", () -> gapSeenBy(node));
         }
         // Reads in these namespaces may be stale, but not after `verify` has found all replicas equal.
         for (Kind kind : Kind.where(kind -> !kind.isSynchronous())) {

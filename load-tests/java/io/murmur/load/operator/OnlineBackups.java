@@ -99,7 +99,7 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
             List<String> faults = new ArrayList<>();
             insist(questions.nodes(), "the samples are read", caller -> faults.addAll(samples.faults(caller)));
             if (!faults.isEmpty()) {
-                throw new IOException("the restore has " + faults.size() + " things wrong, such as "
+                throw new IOException("the restore has " + faults.size() + " errors, such as "
                         + faults.stream().limit(5).toList());
             }
             cluster.say("the samples have their fields, expiry times and fences");

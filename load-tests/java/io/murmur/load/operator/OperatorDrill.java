@@ -144,8 +144,8 @@ final class OperatorDrill implements AutoCloseable {
             Ledger.Totals totals = ledgers.of(kind).totals();
             findings.say(String.format(
                     Locale.ROOT,
-                    "%s: %d writes acknowledged (%d deletes, %d within an accepted loss), %d unknown, %d refused;"
-                            + " %d reads judged them %d times",
+                    "%s: %d writes acknowledged (%d deletes, %d within an accepted loss), %d unknown, %d "
+                            + "refused; %d reads checked them %d times",
                     kind.namespace(),
                     totals.acknowledged(),
                     totals.deleted(),
@@ -155,7 +155,7 @@ final class OperatorDrill implements AutoCloseable {
                     totals.reads(),
                     totals.judged()));
             if (totals.judged() == 0 && findings.allKept()) {
-                findings.fault(kind.namespace() + ": no write was judged, so nothing was tested");
+                findings.fault(kind.namespace() + ": no write was checked, so nothing was tested");
             }
         }
         ledgers.applications().forEach(application -> findings.say(application.name() + ": " + application.summary()));

@@ -93,8 +93,8 @@ public final class CassandraTarget implements Target {
 
     @Override
     public String description() {
-        return "three nodes with heaps of 1 GiB, three copies, reads and writes at QUORUM, commit logs synced before"
-                + " an answer (batch), connections to all three";
+        return "three nodes with heaps of 1 GiB, three copies, reads and writes at QUORUM, commit "
+                + "logs synced before a reply (batch), connections to all three";
     }
 
     @Override

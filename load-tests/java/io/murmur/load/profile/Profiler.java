@@ -78,7 +78,7 @@ public final class Profiler implements Watch {
         try {
             return ProcessCpu.ofThreads(pid);
         } catch (IOException e) {
-            throw new UncheckedIOException("a profiled process is gone", e);
+            throw new UncheckedIOException("a profiled process has exited", e);
         }
     }
 

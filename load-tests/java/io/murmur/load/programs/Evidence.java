@@ -68,7 +68,7 @@ record Evidence(List<String> lines) {
             found.add(repeats() + " repeats, but only " + count("cut") + " cut connections");
         }
         if (count("error") > 0 && count("cut") == 0) {
-            found.add("an error though no connection was cut: " + of("error").getFirst());
+            found.add("an error although no connection was closed: " + of("error").getFirst());
         }
         if (count("cut") > 0 && count("killed") == 0) {
             found.add("a node that was not killed has closed a connection");
@@ -85,7 +85,7 @@ record Evidence(List<String> lines) {
             if (line.startsWith("leave ")) {
                 held.remove(lock);
             } else if (line.startsWith("enter ") && !held.add(lock)) {
-                return Optional.of("two held the lock " + lock + " in line " + (i + 1));
+                return Optional.of("two clients held the lock " + lock + " in line " + (i + 1));
             }
         }
         return Optional.empty();

@@ -47,13 +47,13 @@ final class EvidenceTest {
     void nothingExcusesTwoHoldersOfALock() {
         String notes = "enter a, enter b, leave a, done 1, killed, cut, enter a";
         assertEquals(List.of(), judge(Delivery.DIRECT, notes));
-        assertEquals(List.of("two held the lock b in line 8"), judge(Delivery.DIRECT, notes + ", enter b"));
+        assertEquals(List.of("two clients held the lock b in line 8"), judge(Delivery.DIRECT, notes + ", enter b"));
     }
 
     @Test
     void aProgramThatOnlyMeetsErrorsFails() {
         assertEquals(
-                List.of("nothing was done", "an error though no connection was cut: ERR"),
+                List.of("nothing was done", "an error although no connection was closed: ERR"),
                 judge(Delivery.DIRECT, "ready, error ERR, finished"));
     }
 }

@@ -44,10 +44,10 @@ public final class Programs implements Callable<Integer> {
 
     @Option(
             names = "--kill",
-            description = "Kill nodes with SIGKILL and start them again, every other time the leader.")
+            description = "Kill nodes with SIGKILL and restart them. Every second kill hits the leader.")
     private boolean isKilling;
 
-    @Option(names = "--times", description = "How often --kill does so (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--times", description = "Number of kills with --kill (default: ${DEFAULT-VALUE}).")
     private int times = 8;
 
     @Option(names = "--spare", description = "Connect the programs to one follower, which is never killed.")

@@ -7,13 +7,13 @@ import java.util.stream.Collectors;
 
 /// A fault that is injected into one node or into all nodes.
 public enum Hit {
-    KILLED("killed with -9, and started again", false, Silence.ENDED),
-    PAUSED("stopped (SIGSTOP), and goes on", false, Silence.SILENT),
-    CUT_OFF("cut from all others", true, Silence.SILENT),
-    CUT_FROM_ONE("cut from the next node, and from no other", true, Silence.SILENT),
-    MUTE("hears the others, and is not heard", true, Silence.SILENT),
-    DEAF("is heard, and hears nobody", true, Silence.SILENT),
-    ALL_KILLED("all nodes killed at once, and started again", false, Silence.EVERYWHERE);
+    KILLED("killed with -9, and restarted", false, Silence.ENDED),
+    PAUSED("paused (SIGSTOP), and resumed", false, Silence.SILENT),
+    CUT_OFF("cut off from all other nodes", true, Silence.SILENT),
+    CUT_FROM_ONE("cut off from the next node only", true, Silence.SILENT),
+    MUTE("its outgoing packets are dropped", true, Silence.SILENT),
+    DEAF("its incoming packets are dropped", true, Silence.SILENT),
+    ALL_KILLED("all nodes killed at once, and restarted", false, Silence.EVERYWHERE);
 
     /// How the other nodes notice the fault, which determines how long their clients may have to wait.
     enum Silence {

@@ -99,6 +99,6 @@ public record HittableNodes(
     }
 
     private Network cuttable() {
-        return Objects.requireNonNull(network, "this network cannot be cut");
+        return Objects.requireNonNull(network, "this network cannot be partitioned");
     }
 }

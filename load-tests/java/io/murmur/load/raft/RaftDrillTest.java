@@ -31,7 +31,7 @@ final class RaftDrillTest {
         RaftReport report = run(Lie.NONE);
         assertTrue(report.allKept() && report.isDecided(), () -> textOf(report));
         assertTrue(report.results().getFirst().answered() > 100, () -> textOf(report));
-        assertEquals("all promises kept", report.lines("histories").getLast());
+        assertEquals("all guarantees held", report.lines("histories").getLast());
     }
 
     @Test

@@ -25,13 +25,14 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Kills, stops and cuts off nodes while clients use raft and paxos namespaces, and checks that all"
-                    + " they were told fits into one order.",
-            "Faults of the network need root, iproute2 and iptables, and are left out without them."
+            "Kills, pauses and cuts off nodes while clients use raft and paxos namespaces, and "
+                    + "checks that the history is linearizable.",
+            "Network faults need root, iproute2 and iptables, and are skipped without them."
         },
         footer = {
             "",
-            "Exit code 0: all promises were kept; 1: some were not; 2: wrong options; 3: some histories are undecided."
+            "Exit code 0: all guarantees held; 1: a guarantee was violated; 2: invalid options; "
+                    + "3: some histories are undecided."
         })
 public final class RaftFaults implements Callable<Integer> {
 
@@ -46,20 +47,20 @@ public final class RaftFaults implements Callable<Integer> {
 
     @Option(
             names = "--quick",
-            description = "Hits only the node that leads, once with each fault, for 3 seconds: about a minute.")
+            description = "Injects each fault once for 3 seconds, only into the leader. Takes about a minute.")
     private boolean isQuick;
 
     @Option(
             names = "--faults",
             split = ",",
-            description = "Which, in which order: killed, paused, cut-off, cut-from-one, mute, deaf, all-killed"
-                    + " (default: all).")
+            description = "The faults to inject, in order: killed, paused, cut-off, cut-from-one, mute, deaf, "
+                    + "all-killed (default: all).")
     private List<String> names = List.of();
 
     @Option(names = "--seconds", description = "How long each fault lasts (default: 10, or 3 with --quick).")
     private @Nullable Double hitSeconds;
 
-    @Option(names = "--rounds", description = "How often all of it happens (default: 2, or 1 with --quick).")
+    @Option(names = "--rounds", description = "How often the sequence of faults runs (default: 2, or 1 with --quick).")
     private @Nullable Integer rounds;
 
     @Option(names = "--warm-up", description = "Seconds of load before the first fault (default: ${DEFAULT-VALUE}).")
@@ -70,19 +71,22 @@ public final class RaftFaults implements Callable<Integer> {
 
     @Option(
             names = "--think",
-            description = "Microseconds between operations of a client, on average (default: ${DEFAULT-VALUE}).")
+            description = "A client's average pause between operations, in microseconds "
+                    + "(default: ${DEFAULT-VALUE}).")
     private int thinkMicros = 5_000;
 
     @Option(
             names = "--wait-ended",
-            description = "Seconds that raft clients of other nodes may wait when a process ends; 0: no limit"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description = "Seconds that raft clients of other nodes may wait when a process exits; 0 for no "
+                    + "limit (default: ${DEFAULT-VALUE}).")
     private double endedSeconds = 0.3;
 
-    @Option(names = "--wait-silent", description = "The same when a node falls silent (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--wait-silent", description = "Seconds that raft clients of other nodes may wait when a node stops replying "
+            + "(default: ${DEFAULT-VALUE}).")
     private double silentSeconds = 2;
 
-    @Option(names = "--wait-paxos", description = "The same for paxos, in both cases (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--wait-paxos", description = "Seconds that paxos clients of other nodes may wait in both cases "
+            + "(default: ${DEFAULT-VALUE}).")
     private double paxosSeconds = 0.3;
 
     @Mixin
@@ -96,7 +100,7 @@ public final class RaftFaults implements Callable<Integer> {
     public static void main(String[] arguments) throws IOException {
         String obstacle = Enclosure.obstacle();
         if (!obstacle.isEmpty()) {
-            System.err.println("No faults of the network: " + obstacle);
+            System.err.println("No network faults: " + obstacle);
             System.exit(new CommandLine(new RaftFaults(false)).execute(arguments));
         }
         System.exit(Enclosure.run("1g", Inside.class, List.of(arguments)));

@@ -78,7 +78,7 @@ record RaftReport(List<Stage> stages, List<StageResult> results) {
                 lines.add("  load-tests/run check-history " + folder + "/" + name + ".jsonl");
             }
         }
-        lines.add(!allKept() ? "PROMISES BROKEN" : isDecided() ? "all promises kept" : "SOME HISTORIES UNDECIDED");
+        lines.add(!allKept() ? "PROMISES BROKEN" : isDecided() ? "all guarantees held" : "SOME HISTORIES UNDECIDED");
         return lines;
     }
 

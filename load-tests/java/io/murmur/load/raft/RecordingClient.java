@@ -106,7 +106,7 @@ final class RecordingClient implements AutoCloseable {
         if (isServed(before)
                 && reply instanceof Reply.Listing(var answers)
                 && !answers.getFirst().equals(before)) {
-            faults.add("a transaction of " + name + " was carried out, though " + key + " had changed from "
+            faults.add("a transaction of " + name + " was executed, although " + key + " had changed from "
                     + textOf(before) + " to " + textOf(answers.getFirst()) + " since WATCH");
         }
         return reply;

@@ -58,7 +58,7 @@ record StageResult(
         }
         if (!marks.equals(Marks.NONE)) {
             broken.add(marks.lost() + " acknowledged operations are lost, " + marks.twice() + " were done twice, "
-                    + marks.refused() + " that were refused were done");
+                    + marks.refused() + " rejected operations were applied");
         }
         long waitNanos = stage.waitNanos(protocol);
         long limitMillis = plan.waitMillisMax(stage.hit(), protocol);

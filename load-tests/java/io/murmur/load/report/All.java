@@ -42,25 +42,28 @@ public final class All implements Callable<Integer> {
 
     private final LocalDateTime begun = LocalDateTime.now(ZoneOffset.UTC);
 
-    @Option(names = "--quick", description = "A look in five minutes; its figures are no result.")
+    @Option(names = "--quick", description = "Runs a trial of five minutes, which is too short for reliable figures.")
     private boolean quick;
 
     @Option(
             names = "--targets",
             split = ",",
-            description = "Stores to measure, if they are installed: also cassandra (default: ${DEFAULT-VALUE}).")
+            description = "Stores to measure, if they are installed. cassandra is also supported "
+                    + "(default: ${DEFAULT-VALUE}).")
     private List<String> targets = List.of("murmur", "etcd", "redis");
 
     @Option(
             names = "--curves",
             split = ",",
-            description = "Only some curves: ${COMPLETION-CANDIDATES}; that over connections is always measured.")
+            description = "The curves to measure: ${COMPLETION-CANDIDATES}. The curve over connections is "
+                    + "always measured.")
     private Set<Curve> curves = EnumSet.allOf(Curve.class);
 
     @Option(
             names = "--keys",
             split = ",",
-            description = "Numbers of keys, rising (default: 10000,100000,1000000, quick: 2000,20000).")
+            description = "Numbers of keys, in ascending order (default: 10000,100000,1000000, quick: "
+                    + "2000,20000).")
     private List<Long> keys = List.of();
 
     @Option(
@@ -70,13 +73,13 @@ public final class All implements Callable<Integer> {
                     + "node-catch-up,storage-engine; quick: a short kill-test).")
     private List<String> drillNames = List.of();
 
-    @Option(names = "--data", description = "Folder for the data of the servers (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--data", description = "Directory for the servers' data (default: ${DEFAULT-VALUE}).")
     private Path data = Path.of("target/load-data");
 
-    @Option(names = "--results", description = "Folder for the page (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--results", description = "Directory for the page (default: ${DEFAULT-VALUE}).")
     private Path results = Path.of("load-tests/results");
 
-    @Option(names = "--murmur", description = "Start script of Murmur (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--murmur", description = "Murmur's start script (default: ${DEFAULT-VALUE}).")
     private Path murmur = Path.of("bin/murmur");
 
     public static void main(String[] arguments) {
@@ -128,14 +131,14 @@ public final class All implements Callable<Integer> {
     private List<String> conditions(Plan plan, Stores stores) throws IOException {
         List<String> conditions = new ArrayList<>();
         if (quick) {
-            conditions.add("A quick look: rounds are too short and too few, so these figures are no result.");
+            conditions.add("This was a quick trial. Its rounds are too short and too few for reliable figures.");
         }
         conditions.add(begun.format(DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm")) + " UTC");
         conditions.add(Machine.description());
         conditions.add(Machine.disk(data));
         conditions.addAll(stores.descriptions());
         conditions.add(String.format(Locale.ROOT, "%,d", plan.keys().getLast()) + " keys and values of "
-                + plan.usualValueBytes() + " bytes where nothing else is said, uniformly random");
+                + plan.usualValueBytes() + " bytes unless stated otherwise, uniformly random");
         conditions.add("medians of " + plan.rounds() + " interleaved rounds of " + plan.seconds() + " s after "
                 + plan.warmUpSeconds() + " s of warm-up for each store");
         return conditions;

@@ -12,51 +12,51 @@ record Chapter(Curve curve, String title, String says, boolean hasReads, List<Fi
     static final List<Chapter> ALL = List.of(
             new Chapter(
                     Curve.CONNECTIONS, "Connections", """
-                        Each connection has one request under way and sends the next when it is answered. Throughput \
-                        should rise until the cores or the disk are busy and then stay; the CPU time of an operation \
-                        should fall, since more of them share a sync and a frame.\
+                        Each connection has one request in flight, and sends the next one after the reply. \
+                        Throughput should rise until the cores or the disk are busy, and then stay level. The CPU \
+                        time per operation should fall, because more operations share a sync and a frame.\
                         """, true, List.of(Figure.THROUGHPUT, Figure.P99, Figure.CPU)),
             new Chapter(
                     Curve.LOADS, "Latency over offered load", """
-                        Writes come at a fixed rate, whatever the store does, from 10 to 100 % of the most it did \
-                        above, on 200 connections; latency counts from the moment a write was due. The further right \
-                        a line turns up, the more can be asked of the store before its clients wait.\
+                        Writes arrive at a fixed rate on 200 connections, from 10 to 100 % of the store's peak. \
+                        Latency is measured from the time a write was due. The further to the right a line turns up, \
+                        the more load the store takes before its clients wait.\
                         """, false, List.of(Figure.P50, Figure.P99, Figure.P999)),
             new Chapter(
                     Curve.FLOODS,
                     "Overload",
                     """
-                    More writes are offered than the store ever did, many at a time on many connections, so that it \
-                    really receives them. Goodput should stay a flat line, with refusals for the rest, and memory \
-                    must not rise with the load. etcd takes one request at a time on each of 1,000 connections, and \
-                    so is never sent much more than it does.\
+                    Writes are offered at more than the store's peak rate. They are pipelined on many connections, \
+                    so that the store really receives them. Goodput should stay level while the excess is rejected, \
+                    and memory must not rise with the load. etcd gets one request at a time on each of 1,000 \
+                    connections, so it never receives much more than it can serve.\
                     """,
                     false,
                     List.of(Figure.GOODPUT, Figure.SENT, Figure.FAILED, Figure.MEMORY)),
             new Chapter(Curve.DEPTHS, "Pipelines", """
-                So many requests are under way on each of the same connections. Throughput should rise with them, and \
-                latency no faster than their number. etcd answers the streams of a connection in any order and is \
-                left out.\
+                The number of connections is constant, and the number of requests in flight on each one varies. \
+                Throughput should rise with that number, and latency should rise at most in proportion. etcd is \
+                omitted, because it replies to the streams of a connection in any order.\
                 """, true, List.of(Figure.THROUGHPUT, Figure.P99)),
             new Chapter(Curve.VALUES, "Size of values", """
-                With small values operations limit the store, with large ones bytes do: the left drawing should be \
-                flat at first, the right one at last. etcd's larger requests need several frames, which the generator \
-                does not write.\
+                With small values, the number of operations limits the store. With large values, the number of bytes \
+                does. The left chart should therefore start level, and the right chart should end level. etcd's \
+                larger requests need several frames, which the generator does not support.\
                 """, true, List.of(Figure.THROUGHPUT, Figure.BYTES)),
             new Chapter(
                     Curve.CONNECTIONS,
                     "What a write costs beside CPU",
                     """
-                    All nodes together, from their own counters, during the writes of the first chapter. Every line \
-                    should fall: the more writes come at a time, the more of them share a sync and a frame. Redis \
-                    counts no syncs, and only Murmur has frames.\
+                    These are the totals of all nodes' own counters, during the writes of the first section. Every \
+                    line should fall, because more concurrent writes share a sync and a frame. Redis does not count \
+                    syncs, and only Murmur has frames.\
                     """,
                     false,
                     List.of(Figure.SYNCS, Figure.FRAMES, Figure.TRAFFIC)),
             new Chapter(
                     Curve.KEYS, "Number of keys", """
-                        The same load on more and more keys, chosen at random. Lines should fall little: what is not \
-                        in memory any more has to be read from the disk.\
+                        The same load runs on a growing number of random keys. The lines should fall only a little, \
+                        as data that does not fit into memory has to be read from disk.\
                         """, true, List.of(Figure.THROUGHPUT, Figure.P99, Figure.MEMORY)));
 
     List<Integer> readPercents() {

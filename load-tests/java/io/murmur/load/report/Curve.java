@@ -5,7 +5,7 @@ import java.util.List;
 /// The parameter that changes along a curve while all others stay the same.
 enum Curve {
     CONNECTIONS("connections", true),
-    DEPTHS("requests under way on a connection", true),
+    DEPTHS("requests in flight on a connection", true),
     LOADS("requests offered per second", false),
     FLOODS("offered load, times the peak", true),
     VALUES("bytes of a value", true),

@@ -52,7 +52,7 @@ record Drill(String name, List<String> options, int minutesMax) {
 
     private String verdict(int exit, double minutes) {
         String words = switch (exit) {
-            case 0 -> "all promises kept";
+            case 0 -> "all guarantees held";
             case EXIT_AFTER_LIMIT -> "ended after the limit of " + minutesMax + " minutes";
             default -> "failed, exit code " + exit;
         };

@@ -24,9 +24,9 @@ record Figure(String title, String unit, boolean isLogarithmic, ToDoubleBiFuncti
     static final Figure SENT =
             new Figure("What was sent", "requests per second", false, (_, round) -> perSecond(round.sent(), round));
     static final Figure FAILED = new Figure(
-            "Refused or not answered", "per second", false, (_, round) -> perSecond(round.failures(), round));
+            "Rejected or without a reply", "per second", false, (_, round) -> perSecond(round.failures(), round));
     static final Figure MEMORY =
-            new Figure("Memory of the node that takes most", "MiB resident", false, (_, round) -> round.memoryMib());
+            new Figure("Highest memory use of any node", "MiB resident", false, (_, round) -> round.memoryMib());
 
     static final Figure SYNCS = new Figure(
             "Syncs, all nodes",

@@ -23,8 +23,8 @@ record Findings(
     static List<Section> sections(Curves curves, Chart memory) {
         List<Section> sections = new ArrayList<>();
         if (!curves.failures().isEmpty()) {
-            sections.add(new Section("Rounds that broke", """
-                A server ended a connection or did not answer at all; such rounds are missing in the curves.\
+            sections.add(new Section("Failed rounds", """
+                A server closed a connection or did not reply at all. These rounds are missing from the curves.\
                 """, List.of(), curves.failures()));
         }
         for (Chapter chapter : Chapter.ALL) {
@@ -37,9 +37,9 @@ record Findings(
                 sections.add(new Section(chapter.title(), chapter.says(), charts, List.of()));
             }
         }
-        sections.add(new Section("Memory through the run", """
-            Every node, while the stores took turns with all of the above. Lines should rise with what is stored and \
-            then stay; what rises and rises leaks.\
+        sections.add(new Section("Memory during the run", """
+            The chart shows every node while the stores took turns with all loads above. Lines should rise with the \
+            stored data and then stay level. A line that keeps rising indicates a leak.\
             """, List.of(memory), List.of()));
         return sections;
     }

@@ -34,7 +34,7 @@ record Idleness(Map<String, Double> cores) {
                         String.format(Locale.ROOT, "%s: %.1f %% of a core", entry.getKey(), entry.getValue() * 100))
                 .toList();
         return new Findings.Section("An idle cluster", """
-            CPU time of three nodes of each store that nobody uses, after all curves, as a share of one core.\
+            The CPU time of each store's three nodes without load, after all curves, as a fraction of one core.\
             """, List.of(), notes);
     }
 }

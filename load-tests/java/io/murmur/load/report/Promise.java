@@ -38,6 +38,6 @@ record Promise(String text, String found, boolean isKept) {
 
     static Promise ofMemory(double mostMib) {
         String found = String.format(Locale.ROOT, "%.0f MiB", mostMib);
-        return new Promise("No node ever takes more than 512 MiB", found, mostMib <= MEMORY_MIB_MAX);
+        return new Promise("No node ever uses more than 512 MiB", found, mostMib <= MEMORY_MIB_MAX);
     }
 }

@@ -31,31 +31,31 @@ public final class Faults {
     /// All faults, in the order in which they are run.
     public static final List<Fault> ALL = List.of(
             new Fault("isolated", "the last node is cut off", 2, Faults::isolated, false, cut(Faults::isolated)),
-            new Fault("halves", "two nodes are cut from the others", 4, Faults::halves, true, cut(Faults::halves)),
+            new Fault("halves", "two nodes are cut off from the others", 4, Faults::halves, true, cut(Faults::halves)),
             new Fault(
                     "deaf",
-                    "the last node hears nobody, and is heard",
+                    "the last node's incoming packets are dropped",
                     2,
                     Faults::whole,
                     false,
                     course(scene -> oneWay(scene, false), HEAL)),
             new Fault(
                     "mute",
-                    "the last node hears all, and is not heard",
+                    "the last node's outgoing packets are dropped",
                     2,
                     Faults::whole,
                     false,
                     course(scene -> oneWay(scene, true), HEAL)),
             new Fault(
                     "ring",
-                    "each node is in touch with two others only",
+                    "each node reaches only two others",
                     5,
                     Faults::whole,
                     true,
                     course(Faults::ring, HEAL)),
             new Fault(
                     "flapping",
-                    "the last node is cut off every other two seconds",
+                    "the last node is cut off and reconnected every two seconds",
                     2,
                     Faults::whole,
                     false,
@@ -76,7 +76,7 @@ public final class Faults {
                     course(scene -> scene.fleet().kill(scene.victim()), Faults::start)),
             new Fault(
                     "pause",
-                    "the last node is stopped (SIGSTOP) and goes on",
+                    "the last node is paused (SIGSTOP) and resumed",
                     2,
                     Faults::whole,
                     false,

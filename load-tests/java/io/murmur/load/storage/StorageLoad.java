@@ -21,7 +21,8 @@ import picocli.CommandLine.Option;
         name = "load-tests/run storage-engine",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Fills and kills one data directory and measures memory, disk and time to open.")
+        description = "Fills one data directory, kills the process during writes, and measures memory, disk"
+                + " use and the time to reopen the directory.")
 public final class StorageLoad implements Callable<Integer> {
 
     /// How often each variant is measured. The variants take turns, because the speed of a disk drifts.
@@ -31,33 +32,33 @@ public final class StorageLoad implements Callable<Integer> {
     @Option(names = "--keys", description = "Keys (default: ${DEFAULT-VALUE}).")
     private int keys = 1_000_000;
 
-    @Option(names = "--value-bytes", description = "Size of values (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--value-bytes", description = "Size of each value in bytes (default: ${DEFAULT-VALUE}).")
     private int valueBytes = 1024;
 
     @Option(names = "--overwrites", description = "How often every key is overwritten (default: ${DEFAULT-VALUE}).")
     private int overwrites = 10;
 
-    @Option(names = "--tail", description = "MiB of log at which it is killed (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--tail", description = "Size of the log in MiB at which the process is killed (default: ${DEFAULT-VALUE}).")
     private long tailMib = 100;
 
-    @Option(names = "--heap", description = "Heap of the process (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--heap", description = "Heap size of the process (default: ${DEFAULT-VALUE}).")
     private String heap = "256m";
 
-    @Option(names = "--rss", description = "Resident MiB it may take (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--rss", description = "Limit for resident memory, in MiB (default: ${DEFAULT-VALUE}).")
     private long rssMibMax = 512;
 
-    @Option(names = "--disk", description = "Disk it may take, times the live data (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--disk", description = "Limit for disk use, as a multiple of the live data (default: ${DEFAULT-VALUE}).")
     private double diskTimesMax = 3;
 
-    @Option(names = "--open", description = "Seconds in which it must be open again (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--open", description = "Time limit in seconds for reopening the directory (default: ${DEFAULT-VALUE}).")
     private double openSecondsMax = 20;
 
-    @Option(names = "--data", description = "Folder for the data (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--data", description = "Directory for the data (default: ${DEFAULT-VALUE}).")
     private Path data = Path.of("target/volume-data");
 
     @Option(
             names = "--appends",
-            description = "Only measures synced appends of 300 bytes, each way for so many seconds.")
+            description = "Only measures synced appends of 300 bytes, for this number of seconds per variant.")
     private int appendSeconds;
 
     private final List<String> broken = new ArrayList<>();

@@ -63,7 +63,7 @@ public final class Ports {
     private static void hold(int port, List<ServerSocket> held, int tries) throws IOException {
         if (!claim(port)) {
             if (tries >= TRIES_MAX) {
-                throw new IOException("found no port that was not given before in " + TRIES_MAX + " tries");
+                throw new IOException("found no unused port in " + TRIES_MAX + " tries");
             }
             return;
         }

@@ -134,7 +134,7 @@ public final class RespClient implements AutoCloseable {
             case Reply.Bulk bulk -> bulk.toString();
             case Reply.Null _, Reply.NoListing _ -> null;
             case Reply.Real _, Reply.Truth _, Reply.Verbatim _, Reply.Unordered _, Reply.Pairs _ ->
-                throw new IllegalStateException("RESP2 has no such answer: " + reply);
+                throw new IllegalStateException("RESP2 has no such reply: " + reply);
         };
     }
 
@@ -152,7 +152,7 @@ public final class RespClient implements AutoCloseable {
             }
             case '$' -> bulk(Integer.parseInt(rest));
             case '*' -> listing(Integer.parseInt(rest));
-            default -> throw new ProtocolException("no answer starts as " + line);
+            default -> throw new ProtocolException("no reply starts with " + line);
         };
     }
 
@@ -169,7 +169,7 @@ public final class RespClient implements AutoCloseable {
 
     private Reply bulk(int bytes) throws IOException {
         if (bytes > BULK_BYTES_MAX) {
-            throw new ProtocolException("an answer of " + bytes + " bytes");
+            throw new ProtocolException("a reply of " + bytes + " bytes");
         }
         if (bytes < 0) {
             return Replies.NULL;

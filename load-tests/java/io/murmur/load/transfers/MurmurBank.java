@@ -72,7 +72,7 @@ record MurmurBank(String name, Target store, List<InetSocketAddress> addresses) 
                 if (!refused.isFinal() || attempt == ATTEMPTS) {
                     throw refused;
                 }
-                System.err.println(name + ": " + words[0] + " is repeated after " + refused.getMessage());
+                System.err.println(name + ": " + words[0] + " is retried after " + refused.getMessage());
                 Pause.millis(RETRY_MILLIS);
             }
         }

@@ -36,7 +36,8 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "",
-            "Exit code 0: the totals are right and the required ratios are reached; 1: not so; 2: wrong options."
+            "Exit code 0: the totals are correct and the required ratios are reached; 1: "
+                    + "otherwise; 2: invalid options."
         })
 public final class Transfers implements Callable<Integer> {
 

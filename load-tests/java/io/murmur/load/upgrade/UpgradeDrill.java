@@ -351,7 +351,7 @@ final class UpgradeDrill {
         questions.succeed(0, "plan", "commit", "--no-watch");
         long millis = questions.await(
                 "the plan is done", () -> questions.succeed(0, "plan").contains(Steps.DONE));
-        findings.say(String.join(" ", draft) + ": carried out in " + millis + " ms");
+        findings.say(String.join(" ", draft) + ": executed in " + millis + " ms");
     }
 
     private void addRaftNamespace() throws IOException {

@@ -25,8 +25,9 @@ import picocli.CommandLine.Option;
         name = "load-tests/run upgrade",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Replaces nodes of a released version by this build under load, one after the other, adds a node"
-                + " and a raft namespace, restores backups, and checks what clients and operators were promised.")
+        description = "Upgrades the nodes of a released version to this build, one at a time and under "
+                + "load. Then adds a node and a raft namespace, and restores backups. Checks the "
+                + "guarantees for clients and operators.")
 public final class UpgradeTest implements Callable<Integer> {
 
     private static final String PASSWORD = "root-password";
@@ -37,32 +38,33 @@ public final class UpgradeTest implements Callable<Integer> {
     @Option(names = "--from", description = "Commit of the released version (default: ${DEFAULT-VALUE}).")
     private String from = "520e5395";
 
-    @Option(names = "--keys", description = "Keys beside the hot one (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--keys", description = "Number of keys, not counting the hot key (default: ${DEFAULT-VALUE}).")
     private int keys = 2_000;
 
     @Option(names = "--partitions", description = "Partitions of the cluster (default: ${DEFAULT-VALUE}).")
     private int partitions = 256;
 
-    @Option(names = "--workers", description = "Clients of each node (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--workers", description = "Number of clients per node (default: ${DEFAULT-VALUE}).")
     private int workersPerNode = 4;
 
-    @Option(names = "--think", description = "Microseconds between operations of a client (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--think", description = "A client's pause between operations, in microseconds (default: ${DEFAULT-VALUE}).")
     private int thinkMicros = 2_000;
 
     @Option(
             names = "--steady",
-            description = "Seconds of load before and after each replacement (default: ${DEFAULT-VALUE}).")
+            description = "Seconds of load before and after each node is upgraded (default: ${DEFAULT-VALUE}).")
     private double steadySeconds = 5;
 
     @Option(
             names = "--ready",
-            description = "Seconds for a start, an agreement of replicas or a plan (default: ${DEFAULT-VALUE}).")
+            description = "Timeout in seconds for a node to start, for replicas to agree, and for a plan to "
+                    + "finish (default: ${DEFAULT-VALUE}).")
     private double readySeconds = 300;
 
     @Option(
             names = "--gap",
-            description = "Seconds without acknowledged writes that clients of any node may see (default:"
-                    + " ${DEFAULT-VALUE}).")
+            description = "Longest allowed time without an acknowledged write on any node, in seconds "
+                    + "(default: ${DEFAULT-VALUE}).")
     private double gapSeconds = 2;
 
     @Mixin
