@@ -38,7 +38,7 @@ class Patient:
             self.db = self.db or connect(self.addresses)
             return getattr(self.db, command)(*arguments)
         except (redis.exceptions.RedisClusterException, redis.ConnectionError) as error:
-            # Version 4 cannot refresh its node list after losing the first node, and does not refresh it after a pipeline.
+            # Version 4 cannot refresh its node list after losing the first node, and does not do so after a pipeline.
             # It sends EXISTS as a pipeline. The client is therefore recreated.
             self.db = None
             raise redis.ConnectionError("begins anew") from error

@@ -49,7 +49,7 @@ final class Evidence {
     static void await(String what, BooleanSupplier condition) {
         for (int tries = 0; !condition.getAsBoolean(); tries++) {
             if (tries == 600) {
-                throw new AssertionError("waited in vain for " + what);
+                throw new AssertionError("timed out waiting for " + what);
             }
             pause(100);
         }

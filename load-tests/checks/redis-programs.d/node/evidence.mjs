@@ -11,7 +11,7 @@ export const version = (name) =>
 
 export async function waitFor(what, condition) {
   for (let tries = 0; !(await condition()); tries++) {
-    if (tries === 600) throw new Error(`waited in vain for ${what}`);
+    if (tries === 600) throw new Error(`timed out waiting for ${what}`);
     await sleep(100);
   }
 }

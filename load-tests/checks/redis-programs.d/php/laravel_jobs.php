@@ -18,7 +18,7 @@ function noted(string $line): int {
 
 function await(string $line, int $times = 1): void {
   for ($tries = 0; noted($line) !== $times; $tries++) {
-    $tries < 600 || throw new LogicException("waited in vain for $times times: $line");
+    $tries < 600 || throw new LogicException("timed out waiting for $times times: $line");
     usleep(100_000);
   }
 }

@@ -32,7 +32,7 @@ def wait_for(what, condition):
         if condition():
             return
         time.sleep(0.1)
-    raise AssertionError(f"waited in vain for {what}")
+    raise AssertionError(f"timed out waiting for {what}")
 
 
 def supervise(*arguments):

@@ -12,7 +12,7 @@ end
 
 def await(what)
   600.times { yield ? return : sleep(0.1) }
-  raise "waited in vain for #{what}"
+  raise "timed out waiting for #{what}"
 end
 
 # Checks the features, runs the loop until the drill stops it, and checks the features again.
