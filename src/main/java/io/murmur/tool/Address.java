@@ -61,7 +61,7 @@ public record Address(String host, int port) {
             // The code below rejects the text, like every other invalid address.
         }
         throw new IllegalArgumentException("\"" + text
-                + "\" is no address of an HTTP server; it must be host:port with a port from 1 to 65535, such as"
+                + "\" is not the address of an HTTP server; it must be host:port with a port from 1 to 65535, such as"
                 + " 127.0.0.1:7101");
     }
 

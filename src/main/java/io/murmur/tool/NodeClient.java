@@ -63,7 +63,7 @@ public final class NodeClient implements AutoCloseable {
                 }
                 silent.add(address + " answers HTTP " + response.statusCode());
             } catch (ConnectException | HttpTimeoutException nobody) {
-                silent.add("nobody answers at " + address);
+                silent.add("no node responds at " + address);
             } catch (IOException failed) {
                 silent.add(address + " does not answer: " + http.reason(failed));
             }

@@ -82,9 +82,9 @@ public final class NodeHttp {
         SSLException encryption = causeOf(failure, SSLException.class);
         if (certificate != null) {
             return "its certificate is not accepted (" + certificate.getMessage()
-                    + "); --authorities needs those who signed it, and --address a host that it names";
+                    + "); give its CA with --authorities, and use a host that it lists in --address";
         } else if (encryption != null && String.valueOf(encryption.getMessage()).contains(NO_TLS)) {
-            return "it does not speak TLS; leave out --authorities, or give the --config of this very node";
+            return "it does not speak TLS; leave out --authorities, or give the --config of that node";
         }
         return Objects.requireNonNullElse(
                 failure.getMessage(), failure.getClass().getSimpleName());
@@ -99,10 +99,10 @@ public final class NodeHttp {
         return switch (status) {
             case UNAUTHORIZED ->
                 authorization == null
-                        ? "It asks for a user: add --user NAME, and the password in MURMUR_PASSWORD or --password-file"
+                        ? "It requires a login: add --user NAME, and the password in MURMUR_PASSWORD or --password-file"
                                 + " FILE."
                         : "Check --user, and the password in MURMUR_PASSWORD or --password-file.";
-            case FORBIDDEN -> "This user may not ask for that: ask as another one with --user.";
+            case FORBIDDEN -> "This user lacks the permission: choose another user with --user.";
             default -> "";
         };
     }

@@ -21,7 +21,8 @@ public final class PathArgument {
             return Path.of(text);
         } catch (InvalidPathException unusable) {
             throw new IllegalArgumentException(
-                    "\"" + text + "\" is no path in the locale of this process; start it with" + " LC_ALL=C.UTF-8");
+                    "\"" + text + "\" is not a valid path in the current locale;"
+                            + " run the command with LC_ALL=C.UTF-8");
         }
     }
 }

@@ -67,10 +67,10 @@ final class RestorePathTest {
                 nodes.awaitInTouch(1, 2, 3);
             }
             nodes.recover(1, "--nodes n1,n2,n3 --accept-loss")
-                    .assertIs(1, "superseded the backups restored on n1, n2, n3");
+                    .assertIs(1, "superseded the copies restored on n1, n2, n3");
             nodes.stop(2, 3);
             awaitRecoverSays(nodes, "--nodes n1", "add --keep-newer");
-            nodes.recover(1, "--nodes n1 --accept-loss").assertIs(1, "superseded the backups restored on n1");
+            nodes.recover(1, "--nodes n1 --accept-loss").assertIs(1, "superseded the copies restored on n1");
             nodes.recover(1, "--nodes n1 --keep-newer").assertIs(1, "these nodes, add --accept-loss");
 
             nodes.stop(1);

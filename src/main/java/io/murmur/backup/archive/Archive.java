@@ -57,7 +57,7 @@ public final class Archive implements AutoCloseable {
                 throw new MissingArchive(store.locate(""));
             } else if (!store.isEmpty()) {
                 throw new IOException(
-                        store.locate("") + " has other files than online backups; choose an empty target");
+                        store.locate("") + " contains files that are not backups; choose an empty target");
             }
             Descriptor.create(store, key);
             archive.isNew = true;

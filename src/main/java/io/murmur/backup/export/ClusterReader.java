@@ -183,7 +183,7 @@ public final class ClusterReader implements AutoCloseable {
             try (node) {
                 var _ = new BackupCalls(node).attempt("DONE");
             } catch (CommandFailed refused) {
-                warnings.add("A node was not told about this backup: " + refused.getMessage());
+                warnings.add("A node could not be notified of this backup: " + refused.getMessage());
             }
         }
     }

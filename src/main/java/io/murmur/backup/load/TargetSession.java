@@ -263,7 +263,7 @@ public final class TargetSession implements AutoCloseable {
 
     private static Reply checked(Reply reply) throws CommandFailed {
         if (reply instanceof Reply.Failure failure && failure.code().equals("DISKFULL")) {
-            throw new CommandFailed(ExitCode.FAILURE, "the cluster has no room for more keys: " + failure.text());
+            throw new CommandFailed(ExitCode.FAILURE, "the cluster has no disk space for more keys: " + failure.text());
         } else if (reply instanceof Reply.Failure failure && FORBIDDEN.contains(failure.code())) {
             throw forbidden(failure.text());
         }

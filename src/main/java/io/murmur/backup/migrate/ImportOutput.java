@@ -71,7 +71,7 @@ public final class ImportOutput {
         say(source + " has " + keys(found.fittingKeys()) + " to import.");
         found.fitting().forEach((namespace, count) -> sayIfAny(count, "for the namespace " + namespace));
         fit.print();
-        list("This exists:", found.existing());
+        list("These keys already exist:", found.existing());
     }
 
     void loaded(LoadResult result, long sinceNanos) {

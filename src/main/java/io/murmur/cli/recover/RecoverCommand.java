@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Continues with the remaining nodes after more data directories were lost than the cluster can"
             + " tolerate.",
-            "Name all running nodes, including those restored from a backup. The data directories of all other"
+            "Name all running nodes, including those restored from a copy. The data directories of all other"
             + " nodes are declared permanently lost. Those nodes must rejoin with empty data directories,"
             + " and a disk that is found later is refused.",
             "Without --accept-loss, the command only shows what would be lost. Run it on the machine of a node."
@@ -63,7 +63,7 @@ public final class RecoverCommand implements Callable<Integer> {
 
     @Option(
             names = "--keep-newer",
-            description = "Continue even though running nodes have replaced the restored backups with newer data.")
+            description = "Continue even though running nodes have replaced the restored copies with newer data.")
     private boolean keepNewer;
 
     @Option(names = "--wait", defaultValue = "300", paramLabel = "SECONDS", description = "How long to wait for the nodes to serve again. Default: 300.")

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// replaced them.
 final class SupersededBackups {
 
-    private static final String WAY_BACK = "To go back to the backups, stop all nodes, restore every node again or"
+    private static final String WAY_BACK = "To go back to the copies, stop all nodes, restore every node again or"
             + " empty its data directory, and only then start them.";
 
     private SupersededBackups() {}
@@ -22,7 +22,7 @@ final class SupersededBackups {
         String superseded = namesOf(named, SupersededBackups::isSuperseded);
         return superseded.isEmpty() || !named.stream().allMatch(SupersededBackups::isRestored)
                 ? null
-                : "nodes that were still running have superseded the backups restored on " + superseded
+                : "nodes that were still running have superseded the copies restored on " + superseded
                         + " with their newer data. " + WAY_BACK;
     }
 

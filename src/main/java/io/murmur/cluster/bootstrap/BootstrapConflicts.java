@@ -209,7 +209,7 @@ final class BootstrapConflicts {
         return "this data directory is blank and has the id " + self.node() + ", but in cluster " + cluster + " node "
                 + self.name() + " has the id " + missing + ". It owns nothing there and does not serve: bring back the"
                 + " data directory " + missing
-                + ", or a backup of it. If both are lost for good, murmur plan replace " + self.name()
+                + ", or a copy of it. If both are lost for good, murmur plan replace " + self.name()
                 + " gives its replicas to this one; if most disks are lost, name the nodes that are left in murmur"
                 + " recover";
     }

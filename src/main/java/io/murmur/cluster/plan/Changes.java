@@ -150,7 +150,7 @@ final class Changes {
                     && left < Quorums.majorityOf(set.nodes().size())) {
                 throw new PlanRefused("without " + name + " some partitions have " + left + " of "
                         + set.nodes().size() + " replicas left, which may lack what was acknowledged; bring back its"
-                        + " data directory or a backup, or use murmur recover to continue with the rest");
+                        + " data directory or a copy of it, or use murmur recover to continue with the rest");
             }
         }
     }

@@ -149,7 +149,7 @@ public final class SharedUsers implements Store {
             throw new IOException(
                     "the file " + file.path() + " holds the users of the cluster, but it cannot be read: "
                     + unreadable.getMessage()
-                    + ". Copy the file from the data directory of another node, or from a backup; it is the"
+                    + ". Copy the file from the data directory of another node, or from a copy; it is the"
                     + " same on all nodes. If there is no copy, delete the file and set the users again",
                     unreadable);
         }

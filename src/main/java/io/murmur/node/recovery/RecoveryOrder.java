@@ -120,7 +120,7 @@ public final class RecoveryOrder implements RecoveryService {
             if (process == null || !member.reachable()) {
                 return name
                         + " is not reachable from this node; start it (with --accept-loss if its data directory was"
-                        + " restored from a backup), or do not name it";
+                        + " restored from a copy), or do not name it";
             } else if (!recovery.hasHeard(process)) {
                 return name + " runs a version that does not know this command; upgrade all nodes first";
             }

@@ -65,7 +65,7 @@ final class RestoreHistory {
                         Met.NOBODY,
                         Met::encode,
                         Met::decode,
-                        "murmur recover cannot tell whether a backup was superseded"));
+                        "murmur recover cannot tell whether a restored copy was superseded"));
         this.incarnation = dataDirectory.identity().incarnation();
         Met kept = file.read();
         this.met = kept.incarnation() == incarnation ? kept : Met.NOBODY;

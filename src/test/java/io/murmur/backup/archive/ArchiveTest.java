@@ -179,7 +179,7 @@ final class ArchiveTest {
     @Test
     void refusesForeignDirectoryAndNewerFormat() throws IOException {
         Files.writeString(directory.resolve("thesis.txt"), "mine");
-        assertFails("has other files than online backups", this::open);
+        assertFails("contains files that are not backups", this::open);
         Files.writeString(directory.resolve(Descriptor.NAME), "Murmur backups, format 3\nwho knows");
         assertFails("has backup format 3", this::open);
     }

@@ -190,7 +190,7 @@ final class LoginOptionsTest {
         }
         List<String> asOps = List.of("--address", address, "--user", "ops");
         assertEquals(ExitCode.FAILURE, run(new VerifyCommand(Map.of(VARIABLE, PASSWORD)), asOps));
-        assertTrue(output.contains("answers HTTP 403") && output.contains("ask as another one with --user"), output);
+        assertTrue(output.contains("answers HTTP 403") && output.contains("choose another user with --user"), output);
     }
 
     @Test

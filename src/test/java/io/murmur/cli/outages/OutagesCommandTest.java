@@ -138,7 +138,7 @@ final class OutagesCommandTest {
     void namesNodesThatDoNotAnswer() throws Exception {
         views.get(0).see(2, false, 1_000, "none", "127.0.0.1:1");
         assertEquals(1, run("--address", address), output);
-        assertSays("c did not report its outages: nobody answers at 127.0.0.1:1");
+        assertSays("c did not report its outages: no node responds at 127.0.0.1:1");
     }
 
     @Test

@@ -182,7 +182,7 @@ final class StatusCommandTest {
     @ValueSource(strings = {"a", "a:", ":1", "a:0", "a:70000", "a:1/status", "http://a:1", "x@a:1", "a:1?b"})
     void refusesInvalidAddresses(String address) {
         assertEquals(2, run("--address", address));
-        assertTrue(output.contains("is no address of an HTTP server; it must be host:port"), output);
+        assertTrue(output.contains("is not the address of an HTTP server; it must be host:port"), output);
     }
 
     @ParameterizedTest

@@ -244,6 +244,6 @@ final class VerifyCommandTest {
         assertSays("belongs to no cluster yet");
         address = "127.0.0.1:" + Ports.free(1).getFirst();
         assertEquals(1, run());
-        assertSays("nobody answers at " + address + "; give the HTTP server of a node with --address HOST:PORT");
+        assertSays("no node responds at " + address + "; give the HTTP server of a node with --address HOST:PORT");
     }
 }

@@ -184,7 +184,7 @@ class BootstrapAdviceTest {
         BootstrapRecord lost = cluster.recordOf("b");
         cluster.start("b", 0xB2, TERMS);
         cluster.settle();
-        assertAdvised("b", "bring back the data directory 00000000000000b1, or a backup of it");
+        assertAdvised("b", "bring back the data directory 00000000000000b1, or a copy of it");
         assertEquals(
                 1,
                 assertInstanceOf(BootstrapStatus.Refused.class, cluster.statusOf("b"))

@@ -141,7 +141,7 @@ public final class S3Store implements Store {
 
     private IOException noListing() {
         return new IOException(
-                location.bucketUrl() + " does not answer like an S3 bucket; check --s3-endpoint and --s3-path-style");
+                location.bucketUrl() + " does not respond like an S3 bucket; check --s3-endpoint and --s3-path-style");
     }
 
     @Override

@@ -51,7 +51,7 @@ public final class HeartbeatCheck {
                             ? "is not in cluster " + formed.cluster() + ", or has left it;"
                                     + " murmur plan lists the members"
                             : "is in cluster " + formed.cluster() + " with the id " + expected
-                                    + "; bring back that data directory, or a backup of it, or name the nodes that are"
+                                    + "; bring back that data directory, or a copy of it, or name the nodes that are"
                                     + " left in murmur recover");
         } else if (!member.equals(peer.name())) {
             return refused(
