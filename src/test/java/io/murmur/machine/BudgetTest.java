@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-/// How work in the background takes its turn among clients; what it may fetch in a second: [ExchangeTest].
+/// Tests how background work shares a node with clients. [ExchangeTest] covers the limit on the data fetched per
+/// second.
 class BudgetTest {
 
     private static final int PAGE = 128 * 1024;

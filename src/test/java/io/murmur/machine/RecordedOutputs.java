@@ -23,7 +23,7 @@ public final class RecordedOutputs<A> implements Outputs<A> {
         recorded.add(new Output.Publish<>(event));
     }
 
-    /// What was recorded since the last call, in order.
+    /// Returns the outputs that were recorded since the last call, in order.
     public List<Output<A>> drain() {
         List<Output<A>> drained = List.copyOf(recorded);
         recorded.clear();

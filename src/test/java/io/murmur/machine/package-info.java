@@ -1,4 +1,4 @@
-/// Tests of the types that all protocols are made of, and helpers for the tests of other packages.
+/// Tests of the basic types that all protocols use, and helpers for the tests of other packages.
 @NullMarked
 package io.murmur.machine;
 

@@ -4,23 +4,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// What one epoch of the partition map says of a partition with three replicas among four nodes. Sets of nodes are
-/// bits.
+/// The state of one partition in one epoch of the partition map. The partition has three replicas among four nodes.
+/// Sets of nodes are bit masks.
 ///
 /// @param from the replicas before a move
-/// @param to those after it; the same while nothing moves
+/// @param to the replicas after the move; the same as `from` while nothing moves
 record Epoch(Stage stage, int from, int to) {
 
     static final int NODES = 4;
     static final int REPLICAS = 3;
-    /// Nodes 0, 1 and 2.
+    /// The initial plan, with replicas on nodes 0, 1 and 2.
     static final List<Epoch> FIRST = List.of(settled(0b0111));
 
     enum Stage {
         SETTLED,
-        /// The new replica is being filled. A quorum is one of both lists.
+        /// The new replica is being filled. An operation needs a quorum of both lists.
         MOVING,
-        /// The old replica lets others fetch. A quorum is one of the new list.
+        /// The old replica still lets other nodes fetch its rows. An operation needs a quorum of the new list.
         LEAVING
     }
 
@@ -28,13 +28,13 @@ record Epoch(Stage stage, int from, int to) {
         return new Epoch(Stage.SETTLED, replicas, replicas);
     }
 
-    /// Adds the epochs in which the node without a replica takes the place of `leaving`.
+    /// Adds the epochs in which the node without a replica replaces `leaving`.
     static List<Epoch> move(List<Epoch> before, int leaving) {
         Epoch moving = before.getLast().without(leaving);
         return with(before, moving, new Epoch(Stage.LEAVING, moving.from, moving.to), settled(moving.to));
     }
 
-    /// Adds those of a move that is given up.
+    /// Adds the epochs of a move that is aborted.
     static List<Epoch> abort(List<Epoch> before, int leaving) {
         return with(before, before.getLast().without(leaving), before.getLast());
     }
@@ -57,7 +57,7 @@ record Epoch(Stage stage, int from, int to) {
         return IntStream.range(0, NODES).filter(node -> has(nodes, node)).toArray();
     }
 
-    /// The nodes that are asked.
+    /// Returns the nodes that receive requests.
     int members() {
         return stage == Stage.MOVING ? from | to : to;
     }
@@ -66,9 +66,9 @@ record Epoch(Stage stage, int from, int to) {
         return Integer.numberOfTrailingZeros(to & ~from);
     }
 
-    /// Whether `nodes` are enough for what needs `count` replicas.
+    /// Returns whether `nodes` form a quorum for an operation that needs `count` replicas.
     ///
-    /// @param needsBoth if false, the old list alone counts during a move
+    /// @param needsBoth if false, only the old list counts during a move
     boolean isQuorum(int nodes, int count, boolean needsBoth) {
         boolean ofOld = Integer.bitCount(nodes & from) >= count;
         boolean ofNew = Integer.bitCount(nodes & to) >= count;

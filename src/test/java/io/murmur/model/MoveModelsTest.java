@@ -15,7 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// No state of the models of a move breaks a promise, and without any one [MoveRule] some state does.
+/// Checks that no state of the move models breaks a guarantee, and that some state does if any single [MoveRule] is
+/// left out.
 class MoveModelsTest {
 
     private static final Set<MoveRule> ALL = EnumSet.allOf(MoveRule.class);
@@ -23,7 +24,8 @@ class MoveModelsTest {
     private static final int ENTRIES = Integer.getInteger("murmur.entries", 2);
 
     private static final List<Epoch> MOVE = Epoch.move(Epoch.FIRST, 2);
-    /// A move after one that was given up; the old replica returns in the place of the new one, or of another.
+    /// The plans to check: a move after an aborted move, and two plans in which the old replica returns, replacing
+    /// either the new replica or another one.
     private static final List<List<Epoch>> PLANS =
             List.of(Epoch.move(Epoch.abort(Epoch.FIRST, 2), 2), Epoch.move(MOVE, 3), Epoch.move(MOVE, 0));
 

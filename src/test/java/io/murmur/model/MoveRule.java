@@ -1,17 +1,20 @@
 package io.murmur.model;
 
-/// The rules by which a partition moves. The models show that they are enough, and that none can be left out.
+/// The rules for moving a partition. The models show that these rules are sufficient and that each one is necessary.
 enum MoveRule {
-    /// A node refuses what was asked under an earlier epoch than its own.
+    /// A node refuses a request from an earlier epoch than its own.
     REFUSE_OLDER_EPOCH,
-    /// While the new replica is being filled, a quorum is one of the old and of the new list.
+    /// While the new replica is being filled, an operation needs a quorum of both the old and the new list.
     ASK_BOTH_LISTS,
-    /// Who goes on under a later epoch asks all replicas again: one may have dropped its rows meanwhile.
+    /// A coordinator that continues in a later epoch asks all replicas again, because a replica may have dropped
+    /// its rows in the meantime.
     COUNT_WITHIN_EPOCH,
-    /// The new replica copies from those only that know of this move.
+    /// The new replica copies only from replicas that know about this move.
     FILL_WITHIN_EPOCH,
-    /// It copies from N - min(W, R) + 1 of them: they meet all earlier writes, and refuse all late reads.
+    /// The new replica copies from N - min(W, R) + 1 replicas. These overlap with all earlier writes, and they
+    /// refuse all late reads.
     FILL_FROM_ENOUGH,
-    /// With a leader it is filled when it has an entry that both majorities have acknowledged during the move.
+    /// In a Raft group, the new replica counts as filled when it has an entry that both majorities have
+    /// acknowledged during the move.
     COMMIT_WHILE_MOVING
 }

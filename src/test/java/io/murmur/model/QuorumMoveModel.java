@@ -4,21 +4,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// One write, and a read that begins after it was acknowledged, while a partition without a leader moves.
+/// Models one write, and a read that begins after the write was acknowledged, while a leaderless partition moves.
 ///
-/// Both coordinators may have any epoch that was decided, however old. Their requests arrive at any time or never, and
-/// they may count answers as late as they like. A node learns an epoch from a request, or at any time. It drops its
-/// rows as soon as an epoch does not name it.
+/// Both coordinators may have any decided epoch, however old. Their requests arrive at any time or never, and they
+/// may count replies arbitrarily late. A node learns an epoch from a request, or at any other time. A node drops its
+/// rows as soon as an epoch does not list it.
 final class QuorumMoveModel {
 
     private static final int EPOCH_BITS = 3;
 
+    /// One state of the model.
+    ///
     /// @param decided the last epoch of the plan that was decided
-    /// @param known the epoch of each node
+    /// @param known the epoch that each node knows
     /// @param holders the nodes that have the write
-    /// @param sources from whom the new replica has copied in this move
-    /// @param epoch of the coordinator of the write; once that is acknowledged, of the read
-    /// @param answered who has acknowledged the write, or has told the read that there is nothing
+    /// @param sources the nodes from which the new replica has copied in this move
+    /// @param epoch the epoch of the write's coordinator or, once the write is acknowledged, of the read's
+    ///     coordinator
+    /// @param answered the nodes that have acknowledged the write, or that have replied to the read without a value
     record State(int decided, int known, int holders, int sources, boolean isReading, int epoch, int answered) {
 
         int epochOf(int node) {

@@ -4,17 +4,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// Elections and entries of a Raft log whose replicas come from the partition map, not from the log itself.
+/// Models the elections and entries of a Raft log whose replicas come from the partition map, not from the log
+/// itself.
 ///
-/// Each replica counts by the epoch that it knows, however old. An election is one step, since a voter takes nothing
-/// of an earlier term afterwards. Acknowledgements are collected one by one, and a follower takes the whole log of its
-/// leader.
+/// Each replica counts majorities by the epoch that it knows, however old. An election is one step, because a voter
+/// accepts nothing from an earlier term afterwards. Acknowledgements are collected one by one, and a follower copies
+/// its leader's whole log.
 final class RaftMoveModel {
 
     private static final int MAJORITY = 2;
 
-    /// @param log the terms of its entries, as digits
-    /// @param holders who has acknowledged the last entry within its epoch; 0 unless it leads
+    /// The state of one replica.
+    ///
+    /// @param log the terms of the replica's entries, as digits
+    /// @param holders the nodes that have acknowledged the last entry within the replica's epoch; 0 unless the
+    ///     replica is the leader
     record Replica(int term, int epoch, String log, boolean isLeader, int holders) {
 
         Replica following(int newTerm, int newEpoch, String newLog) {
@@ -26,9 +30,12 @@ final class RaftMoveModel {
         }
     }
 
+    /// One state of the model.
+    ///
     /// @param decided the last epoch of the plan that was decided
-    /// @param isFilled whether the next one may take the old replica out
-    /// @param ledTerms as bits; bit 0 says that a term had two leaders or that committed logs differ
+    /// @param isFilled whether the next epoch may remove the old replica
+    /// @param ledTerms the terms that had a leader, as bits. Bit 0 means that a term had two leaders or that
+    ///     committed logs differ.
     record State(List<Replica> replicas, int decided, boolean isFilled, String committed, int ledTerms) {
 
         State with(int node, Replica changed) {

@@ -22,7 +22,7 @@ public final class StateSearch<S> {
         this.next = next;
     }
 
-    /// The first state that `isBad`, in breadth-first order; null if there is none.
+    /// Returns the first state in breadth-first order that matches `isBad`, or null if there is none.
     public @Nullable S first(S begin, Predicate<S> isBad) {
         Set<S> seen = new LinkedHashSet<>();
         ArrayDeque<S> left = new ArrayDeque<>();

@@ -1,4 +1,5 @@
-/// Goes through all states of small models. Here are those of designs that no single package carries out.
+/// Checks small models by visiting all their states. This package holds the models of designs that span several
+/// packages.
 @NullMarked
 package io.murmur.model;
 

@@ -16,14 +16,14 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Active replication under faults: every guarantee holds for every seed, and switching off any safeguard
-/// breaks one.
+/// Simulates active replication under faults. Every guarantee must hold for every seed, and switching off any
+/// safeguard must break a guarantee.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(2)
 class ActiveReplicationSimulationTest {
 
-    /// Seeds that show that a safeguard is off, where few do. They are tried before all others, which saves time
-    /// as long as they do.
+    /// Known seeds for the safeguards whose absence few seeds detect. The test tries these seeds first, which saves
+    /// time as long as they still detect it.
     private static final Map<Safeguard, Long> LIKELY = Map.ofEntries(
             Map.entry(Safeguard.ADOPT_WHEN_COMPLETE, 399L),
             Map.entry(Safeguard.ANSWER_IN_TURN, 66L),
@@ -73,8 +73,8 @@ class ActiveReplicationSimulationTest {
         assertEquals(List.of(), Simulation.run(1_297, Safeguards.ALL).violations());
     }
 
-    /// The node that wrote or read still held old data next to the new value. The other replicas had purged the
-    /// old data.
+    /// In these seeds, the node that wrote or read still held old data next to the new value. The other replicas
+    /// had purged the old data.
     @Test
     void asksAgainReplicasThatPurgedTheKey() {
         for (long seed : new long[] {22_876, 815_614}) {
@@ -82,15 +82,15 @@ class ActiveReplicationSimulationTest {
         }
     }
 
-    /// A write that needs all replicas was shown to a reader that asked two of them. The client's retry was
-    /// then carried out by the third replica.
+    /// In this seed, a write that needs all replicas was returned to a read of two replicas. The third replica then
+    /// executed the client's retry.
     @Test
     void findsEarlierTryThatReadersMayHaveSeen() {
         assertEquals(List.of(), Simulation.run(206_127, Safeguards.ALL).violations());
     }
 
-    /// Seeds with elements next to a value of another type, with elements that had expired on one replica only,
-    /// and with a retry at a replica that had lost its record of the operation.
+    /// These seeds cover three cases: elements next to a value of another type, elements that had expired on one
+    /// replica only, and a retry at a replica that had lost its record of the operation.
     @Test
     void keepsGuaranteesInSeedsThatOnceFailed() {
         for (long seed : new long[] {302_771, 307_439, 308_392, 350_111, 351_748}) {
@@ -98,28 +98,29 @@ class ActiveReplicationSimulationTest {
         }
     }
 
-    /// A data directory was lost while its node's clock was ahead. The node then treated all new operations as
-    /// forgotten, and carried out again those that it had really forgotten.
+    /// In this seed, a data directory was lost while its node's clock was ahead. The node then treated all new
+    /// operations as forgotten, and it executed again the operations that it had really forgotten.
     @Test
     void asksOthersWhenReplicaForgotOperations() {
         assertEquals(List.of(), Simulation.run(1_005_253, Safeguards.ALL).violations());
     }
 
-    /// A third replica restarted with an old data directory after one of the others had purged a key and the
-    /// other had not. It believed the first that nothing was left, and did not ask the second.
+    /// In this seed, a third replica restarted with an old data directory. One of the other two replicas had purged
+    /// a key, and the second had not. The restarted replica trusted the first one's report that nothing was left,
+    /// and did not ask the second.
     @Test
     void restoredNodeFetchesKeysPurgedByOneReplicaOnly() {
         assertEquals(List.of(), Simulation.run(4_121_245, Safeguards.ALL).violations());
     }
 
-    /// Without the safeguard, the retry of a client is carried out a second time.
+    /// Without the safeguard, a client's retry is executed a second time.
     @Test
     void recognisesRetriesOfOneOperation() {
         assertNeeded(Safeguard.REMEMBER_OPERATIONS, 786);
     }
 
-    /// In these seeds scans used up the places of coordinators that take two operations at a time, or clients
-    /// still wrote while the replicas were compared.
+    /// In these seeds, either scans used up the capacity of coordinators that accept two operations at a time, or
+    /// clients were still writing while the replicas were compared.
     @Test
     void reportsNoViolationForEffectsOfLoad() {
         for (long seed : new long[] {11_085, 1_050_789, 1_076_364, 1_079_603, 1_068_185, 2_008_340}) {
@@ -127,14 +128,15 @@ class ActiveReplicationSimulationTest {
         }
     }
 
-    /// A passive write needs one replica, and a read was answered as soon as one replica held the write.
+    /// A passive write needs only one replica. In this seed, a read returned the write as soon as one replica held
+    /// it.
     @Test
     void keepsPassiveWriteThatWasRead() {
         assertEquals(List.of(), Simulation.run(747, Safeguards.ALL).violations());
     }
 
-    /// A passive write was forwarded. The search for an earlier try of it asked all replicas, one of which was
-    /// unreachable.
+    /// In these seeds, a passive write was forwarded. The search for an earlier attempt of that write asked all
+    /// replicas, and one of them was unreachable.
     @Test
     void forwardedWriteNeedsOnlyItsOwnQuorum() {
         for (long seed : new long[] {304_724, 318_485}) {
@@ -142,15 +144,15 @@ class ActiveReplicationSimulationTest {
         }
     }
 
-    /// A delete from a node whose clock is ahead had hidden a value. Then elements took the place of that
+    /// In this seed, a delete from a node whose clock was ahead had hidden a value. Elements then replaced that
     /// delete.
     @Test
     void neverShowsValueThatLastWriterReplaced() {
         assertEquals(List.of(), Simulation.run(341_082, Safeguards.ALL).violations());
     }
 
-    /// The node that had caught up with the session could not create the event. The next replica did not learn
-    /// what the session had seen.
+    /// In these seeds, the node that had caught up with the session could not create the event. The next replica
+    /// did not learn what the session had seen.
     @Test
     void keepsForwardedWriteInItsSession() {
         for (long seed : new long[] {406_276, 410_549}) {
@@ -158,8 +160,8 @@ class ActiveReplicationSimulationTest {
         }
     }
 
-    /// In the first seed, replicas that had purged a key refused an increment of it that its session had seen.
-    /// In the second, the only row with the expiry of an increment became corrupt.
+    /// In the first seed, replicas that had purged a key refused an increment of that key which the session had
+    /// seen. In the second seed, the only row with the expiry of an increment became corrupt.
     @Test
     void acceptsIncrementsAfterPurgeAndCorruption() {
         for (long seed : new long[] {57_435, 67_293}) {
@@ -167,7 +169,8 @@ class ActiveReplicationSimulationTest {
         }
     }
 
-    /// While a put waited for its disk, another put replaced the element that the first one was to find.
+    /// In these seeds, while one put waited for its disk, another put replaced the element that the first put
+    /// should have found.
     @Test
     void putMayReportElementReplacedMeanwhile() {
         for (long seed : new long[] {410_741, 3_020_353}) {
@@ -175,8 +178,8 @@ class ActiveReplicationSimulationTest {
         }
     }
 
-    /// The coordinator had acknowledged its own event. Its row became corrupt while the event was on its way to
-    /// the others.
+    /// In this seed, the coordinator had acknowledged its own event. The coordinator's row became corrupt while the
+    /// event was in flight to the other replicas.
     @Test
     void restoredRowHoldsAcknowledgedEvents() {
         assertEquals(List.of(), Simulation.run(825, Safeguards.ALL).violations());
@@ -188,9 +191,9 @@ class ActiveReplicationSimulationTest {
                 List.of(), Simulation.run(seed, Safeguards.without(safeguard)).violations());
     }
 
-    /// The same with `ANSWER_IN_TURN` switched off: each node then carries out the writes of its own clients,
-    /// as on both sides of a network partition. With it, concurrent writes meet at the first replica, which
-    /// mostly knows all elements.
+    /// Works like [#assertNeeded], but with `ANSWER_IN_TURN` switched off. Each node then executes the writes of
+    /// its own clients, as happens on both sides of a network partition. With that safeguard on, concurrent writes
+    /// meet at the first replica, which usually knows all elements.
     private static void assertNeededWithoutOrderedAnswers(Safeguard safeguard, long seed) {
         assertEquals(
                 List.of(),
@@ -334,7 +337,8 @@ class ActiveReplicationSimulationTest {
         return !Simulation.run(seed, Safeguards.without(off)).violations().isEmpty();
     }
 
-    /// The numbers of `src/docs/testing.md`, "Every safety rule can be switched off".
+    /// Returns the number of seeds within which the missing safeguard must be detected. `src/docs/testing.md` lists
+    /// these numbers under "Every safety rule can be switched off".
     private static int seedsToNotice(Safeguard off) {
         return switch (off) {
             case ANSWER_AFTER_SYNC,
@@ -357,7 +361,7 @@ class ActiveReplicationSimulationTest {
             case UNITE_AFTER_ASKING, ANSWER_IN_TURN -> 400;
             case NEW_INCARNATION_AFTER_LOSS, STOP_WHEN_PUT_BACK -> 200;
             case COUNTER_LEASE, HAND_OVER_REFUSED, SUBTRACT_WHAT_WAS_SUPERSEDED -> 400;
-            // These are switched off by other tests.
+            // Other tests switch these safeguards off.
             case CONFIRM_START,
                     VOTE_IS_SYNCED,
                     APPEND_IS_SYNCED,

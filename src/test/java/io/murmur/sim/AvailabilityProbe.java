@@ -14,18 +14,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// The last phase of a run with moves. It writes and reads a key through every member, then crashes one replica of
-/// that key and does the same through the others.
+/// Checks availability in the last phase of a run with moves. The probe writes and reads a key through every member.
+/// It then crashes one replica of that key and does the same through the remaining members.
 ///
-/// While replicas move, a client's request must succeed only if the run has no message loss, wrong clocks or
-/// sessions, and all nodes are healthy. Few runs have such a request. In this phase the network is reliable and the
-/// partition map is stable, so availability can be judged in every run.
+/// While replicas move, a client's request is required to succeed only if all nodes are healthy and the run has no
+/// message loss, wrong clocks or sessions. Few runs have such a request. In this phase the network is reliable and
+/// the partition map is stable, so availability can be checked in every run.
 final class AvailabilityProbe {
 
     private static final long TIMEOUT_MILLIS = 1500;
     private static final long POLL_NANOS = 5 * World.MILLI;
 
-    /// The origin of its operation ids, which no client uses.
+    /// The origin in the probe's operation ids. No client uses this origin.
     private static final long ORIGIN = 1000;
 
     private final SimCluster cluster;
@@ -60,12 +60,12 @@ final class AvailabilityProbe {
         var put = new ClientOperation.Put(
                 key, Mutation.of(Value.of("0"), Lifetime.PLAIN), null, id, AttemptCount.ONLY, 0);
         request(node, put, namespace.writeQuorum(), isNodeDown);
-        // If replicas differ, a read makes the merged object durable on W replicas before it answers.
+        // If replicas differ, a read makes the merged object durable on W replicas before it replies.
         int needed = Math.max(namespace.writeQuorum(), namespace.readQuorum());
         request(node, new ClientOperation.Get(key, 0), needed, isNodeDown);
     }
 
-    /// Sends one request at a time, because some runs have coordinators with room for only one.
+    /// Sends one request at a time, because in some runs the coordinators accept only one.
     private void request(SimNode node, ClientOperation request, int needed, boolean isNodeDown) {
         long began = world.nanos();
         var conditions = new Conditions.Request(

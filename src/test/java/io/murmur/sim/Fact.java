@@ -14,19 +14,19 @@ import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/// What a run recorded in addition to operations and dots. The checkers judge it.
+/// An observation that a run records in addition to operations and dots. The checkers evaluate these facts.
 public sealed interface Fact {
 
     /// A client sent a write.
     record Sent(History.Operation operation, ClientOperation.Put put) implements Fact {}
 
-    /// A client was told what its write changed, at a time when all nodes could reach each other.
+    /// A client received a reply that says what its write changed, at a time when all nodes could reach each other.
     record Told(History.Operation operation, ClientOperation.Put put, Outcome.Written outcome) implements Fact {}
 
-    /// One try of an operation, through one node.
+    /// One attempt of an operation, sent through one node.
     ///
-    /// @param isOwed whether a quorum was reachable for it all the time, see [io.murmur.sim.check.Conditions]
-    /// @param isCrowded whether its coordinator may have had no free place for it
+    /// @param isOwed whether a quorum was reachable during the whole attempt, see [io.murmur.sim.check.Conditions]
+    /// @param isCrowded whether the coordinator may have been at its limit of operations in flight
     record Try(History.Operation operation, Outcome outcome, boolean isOwed, boolean isCrowded) implements Fact {}
 
     /// A request of the [AvailabilityProbe] for which a quorum was reachable.
@@ -39,29 +39,30 @@ public sealed interface Fact {
             @Nullable Outcome outcome,
             boolean isNodeDown) implements Fact {}
 
-    /// What an operation showed its session of a key: what it read, or all that is known of what it wrote.
+    /// The version of a key that an operation showed to its session. For a read, this is the context that was read.
+    /// For a write, it is everything that is known about the written value.
     ///
-    /// @param session number of the session
-    /// @param nanos when the operation ended
+    /// @param session the number of the session
+    /// @param nanos the time at which the operation ended
     record Shown(long session, Key key, VersionVector context, long nanos) implements Fact {}
 
-    /// What the disks of a key's replicas held at the moment a write was answered.
+    /// The content of the disks of a key's replicas at the moment when the client received the reply to a write.
     ///
-    /// @param writeQuorum W of the write
-    /// @param known what each of these disks knew of the key
-    /// @param lost how many replicas' disks cannot be checked, because they have lost data
+    /// @param writeQuorum the write quorum W of the write
+    /// @param known the key's context on each of these disks
+    /// @param lost the number of replicas whose disks cannot be checked, because they have lost data
     record Disks(History.Operation write, int writeQuorum, List<VersionVector> known, int lost) implements Fact {
         public Disks {
             known = List.copyOf(known);
         }
     }
 
-    /// A page of keys that a client or the simulator asked for.
+    /// A page of keys that a client or the simulator requested.
     ///
-    /// @param startNanos when it was asked for
+    /// @param startNanos the time at which the page was requested
     record Page(ClientOperation.List asked, Outcome.Listed listed, long startNanos) implements Fact {
 
-        /// Whether the page covers the hash of the key, given that the key is of the partition.
+        /// Returns whether the page covers the hash of the key. The key must belong to the listed partition.
         public boolean reaches(Key key) {
             return Long.compareUnsigned(key.hash(), asked.fromHash()) >= 0
                     && (listed.last() || Long.compareUnsigned(key.hash(), listed.nextHash()) < 0);
@@ -75,35 +76,35 @@ public sealed interface Fact {
         }
     }
 
-    /// How many live keys a replica of a partition counted after the faults ended.
+    /// The number of live keys that a replica of a partition counted after the faults ended.
     record Count(NodeId replica, int partition, long livingKeys) implements Fact {}
 
-    /// What a replica holds of a key in the end, after every key was read at all replicas.
+    /// A replica's row for a key at the end of the run, after every key was read at all replicas.
     ///
-    /// @param bytes the encoded object; null if it holds nothing
+    /// @param bytes the encoded object; null if the replica holds nothing
     record Row(NodeId replica, Key key, @Nullable ByteBuffer bytes) implements Fact {}
 
-    /// What a replica holds of a key some time after the faults ended, before any further read.
+    /// A replica's row for a key some time after the faults ended, before any further read.
     ///
-    /// @param bytes the encoded object; null if it holds nothing
+    /// @param bytes the encoded object; null if the replica holds nothing
     /// @param known the context of the object
-    /// @param isDead whether it consists of deletes only
+    /// @param isDead whether the object consists only of deletes
     record Held(NodeId replica, Key key, @Nullable ByteBuffer bytes, VersionVector known, boolean isDead)
             implements Fact {}
 
-    /// Which dots a replica of a partition has applied some time after the faults ended, before any further
+    /// The dots that a replica of a partition has applied some time after the faults ended, before any further
     /// read.
     ///
-    /// @param clock a copy
-    /// @param treeFits whether its Merkle tree equals the one built from its rows
+    /// @param clock a copy of the replica's partition clock
+    /// @param treeFits whether the replica's Merkle tree equals the tree built from its rows
     record Applied(NodeId replica, int partition, PartitionClock clock, boolean treeFits) implements Fact {}
 
-    /// Which dots a replica counted as applied at some moment, and what it knew of the keys then. Both are
-    /// durable.
+    /// The dots that a replica counted as applied at some moment, and the contexts of its keys at that moment. Both
+    /// are durable.
     ///
-    /// @param clock a copy
-    /// @param contexts of all keys of the partition that it knows
-    /// @param nowhere events of incarnations that have ended and of which no disk holds anything
+    /// @param clock a copy of the replica's partition clock
+    /// @param contexts the contexts of all keys of the partition that the replica knows
+    /// @param nowhere the events whose incarnation has ended and of which no disk holds anything
     record Knew(
             NodeId replica,
             int partition,
@@ -116,13 +117,13 @@ public sealed interface Fact {
         }
     }
 
-    /// How many live keys a node has counted in the end, and how many of its rows are live.
+    /// A node's count of live keys at the end of the run, and the number of its rows that are live.
     record OwnCount(NodeId node, int partition, long counted, long rows) implements Fact {}
 
-    /// An operator has given up the data of a node, which may go on for a while without knowing it.
+    /// An operator has declared a node lost. The node may keep running for a while without knowing that.
     record DeclaredLost(NodeId node, long nanos) implements Fact {}
 
-    /// Which of its own counters a replica knows to be applied or void in the end, and the last one it
-    /// assigned.
+    /// A replica's own counters that it knows to be applied or void at the end of the run, and the last counter
+    /// that it assigned.
     record OwnCounters(ActorId self, int partition, IntervalSet known, long last) implements Fact {}
 }

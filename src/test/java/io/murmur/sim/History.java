@@ -26,12 +26,13 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What clients asked and were shown, and for every dot the write that it names and what that write knew.
+/// The record of one run: the clients' requests and replies, and, for every dot, the write that it identifies and the
+/// context of that write.
 public final class History {
 
     /// A client's operation.
     public static final class Operation {
-        /// Reads that ask all replicas at the end of the run have numbers from here on.
+        /// The first number of the reads that ask all replicas at the end of the run.
         public static final long FIRST_OF_ALL = 1_000_000;
 
         private final long number;
@@ -59,17 +60,17 @@ public final class History {
             return key;
         }
 
-        /// The id of a write; null for a read.
+        /// Returns the id of a write, or null for a read.
         public @Nullable OperationId write() {
             return write;
         }
 
-        /// Whether it was a write without context.
+        /// Returns whether the operation is a write without a context.
         public boolean isPlain() {
             return plain;
         }
 
-        /// Whether it is one of the reads that ask all replicas at the end of the run.
+        /// Returns whether the operation is one of the reads that ask all replicas at the end of the run.
         public boolean asksAll() {
             return number >= FIRST_OF_ALL;
         }
@@ -79,7 +80,7 @@ public final class History {
             endNanos = nanos;
         }
 
-        /// Notes that the client retries the operation with the same id.
+        /// Records that the client retries the operation with the same id.
         public void repeat() {
             repeated = true;
         }
@@ -88,7 +89,7 @@ public final class History {
             return repeated;
         }
 
-        /// Whether the only try of a write was answered with "surely not executed".
+        /// Returns whether this is a write whose only attempt failed with an error that means "not executed".
         public boolean isSurelyNotExecuted() {
             return write != null
                     && !repeated
@@ -100,17 +101,18 @@ public final class History {
             return outcome != null;
         }
 
-        /// The context of an acknowledged write; null otherwise.
+        /// Returns the context of an acknowledged write, or null for any other operation.
         public @Nullable VersionVector acknowledged() {
             return write != null && outcome instanceof Outcome.Written(var past, _, _) ? past.context() : null;
         }
 
-        /// The number an acknowledged increment, or change of elements, was answered; null otherwise.
+        /// Returns the number in the reply to an acknowledged increment or change of elements, or null
+        /// otherwise.
         public @Nullable Long answeredNumber() {
             return outcome instanceof Outcome.Written(_, _, var number) ? number : null;
         }
 
-        /// The object that a successful read returned; null otherwise.
+        /// Returns the object that a successful read returned, or null for any other operation.
         public @Nullable StoredObject seen() {
             return write == null && outcome instanceof Outcome.Read(var object) ? object : null;
         }
@@ -134,12 +136,12 @@ public final class History {
         }
     }
 
-    /// What is known of one dot.
+    /// The creation of one event, which a dot identifies.
     ///
-    /// @param operation the operation that it carries out
+    /// @param operation the operation that the event executes
     /// @param object the key's object right after the event was created
-    /// @param attempt whether it is the first or the second dot of a try
-    /// @param tryNanos when the coordinator began with this try of the operation
+    /// @param attempt whether this is the first or the second dot of an attempt
+    /// @param tryNanos the time at which the coordinator began this attempt of the operation
     public record Creating(
             Dot dot, Key key, OperationId operation, StoredObject object, Attempt attempt, long tryNanos) {}
 
@@ -177,7 +179,7 @@ public final class History {
         facts.add(fact);
     }
 
-    /// Notes a purge. Purging a key that still shows a value is a violation by itself.
+    /// Records a purge. Purging a key that still shows a value is itself a violation.
     public void purged(Purge purge) {
         purges.add(purge);
         if (purge.object().isAliveAt(World.wallMillis(purge.nanos()))) {
@@ -185,13 +187,13 @@ public final class History {
         }
     }
 
-    /// Notes that no node holds these events of a key any more.
+    /// Records that no node holds these events of a key any more.
     public void lost(ReplicaNotice.EventsLost events) {
         lost.add(events);
     }
 
-    /// The context of the purges of a key before `nanos`. Every replica must have known it, or the key must not
-    /// be purged.
+    /// Returns the merged context of a key's purges before `nanos`. Every replica must have known this context,
+    /// because otherwise the key must not be purged.
     public VersionVector purgedBefore(Key key, long nanos) {
         VersionVector known = VersionVector.EMPTY;
         for (Purge purge : purges) {
@@ -202,13 +204,13 @@ public final class History {
         return known;
     }
 
-    /// Whether an event of a key, with all it had superseded, is lost on all nodes.
+    /// Returns whether an event of a key, and everything that it superseded, is lost on all nodes.
     public boolean isLost(Key key, Dot event) {
         return lost.stream()
                 .anyMatch(events -> events.key().equals(key) && events.dots().contains(event));
     }
 
-    /// Those events of a key that are known to be lost on all nodes.
+    /// Returns the events of a key that are known to be lost on all nodes.
     VersionVector lostOf(Key key) {
         VersionVector known = VersionVector.EMPTY;
         for (ReplicaNotice.EventsLost events : lost) {
@@ -219,12 +221,12 @@ public final class History {
         return known;
     }
 
-    /// All facts of one kind, in the order they were noted.
+    /// Returns all facts of one kind, in the order in which they were recorded.
     public <F extends Fact> List<F> all(Class<F> kind) {
         return facts.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
-    /// Notes a dot. A dot that names two writes of one partition is a violation by itself.
+    /// Records a dot. A dot that identifies two writes of one partition is itself a violation.
     public void created(Creating creating) {
         creationsByKey.remove(creating.key());
         int partition = partitions.of(creating.key());
@@ -236,14 +238,14 @@ public final class History {
         }
     }
 
-    /// What was created under a dot of `key`; null if the dot was never created.
+    /// Returns the event that was created under a dot of `key`, or null if the dot was never created.
     public @Nullable Creating creating(Key key, Dot dot) {
         return creations
                 .computeIfAbsent(partitions.of(key), _ -> new TreeMap<>())
                 .get(dot);
     }
 
-    /// All events that were created in a partition.
+    /// Returns all events that were created in a partition.
     public List<Creating> creationsIn(int partition) {
         return List.copyOf(
                 creations.computeIfAbsent(partition, _ -> new TreeMap<>()).values());
@@ -251,19 +253,19 @@ public final class History {
 
     /// An increment by a power of two that no other increment of the key uses.
     ///
-    /// @param element the element of the key that it adds to; null for the key itself
+    /// @param element the element of the key that is incremented; null for the key itself
     public record Increment(
             Operation operation, long amount, @Nullable Element element) {}
 
-    /// The next power of two that no increment has added to the key; 0 if there is none left.
+    /// Returns the next power of two that no increment has added to the key, or 0 if none is left.
     long nextAmount(Key key) {
         long used = incrementsOf(key).size();
         return used < Long.SIZE - 2 ? 1L << used : 0;
     }
 
-    /// A write of a run in which clients change elements.
+    /// A write in a run in which clients change elements.
     ///
-    /// @param mutation the change that it asks for
+    /// @param mutation the change that the write requests
     public record Change(Operation operation, Mutation mutation) {
 
         public boolean isAcknowledged() {
@@ -274,19 +276,20 @@ public final class History {
             return !operation.isSurelyNotExecuted();
         }
 
-        /// Whether it was refused because of what the key shows: no such key, or another type.
+        /// Returns whether the write was refused because the key does not exist or has another type.
         public boolean isRefusedForWhatIsShown() {
             return operation.outcome instanceof Outcome.Failed(var failure)
                     && (failure == Failure.NO_SUCH_KEY || failure == Failure.WRONG_TYPE);
         }
 
-        /// Whether a read may show it. A refused change may have been visible for a moment, until it was taken
-        /// back.
+        /// Returns whether a read may show this change. A refused change may have been visible for a moment,
+        /// until it was undone.
         public boolean mayBeSeenBy(Operation read) {
             return mayHaveHappened() || (isRefusedForWhatIsShown() && !operation.endedBefore(read));
         }
 
-        /// Whether it had taken its full effect when it was answered, so that no other try of it can come late.
+        /// Returns whether the change had taken full effect when the client received the reply, so that no
+        /// other attempt can arrive late.
         public boolean isOver() {
             return isAcknowledged() && !operation.isRepeated();
         }
@@ -306,7 +309,7 @@ public final class History {
         increments.add(increment);
     }
 
-    /// The operation that writes under this id; null if the id is not of a client's operation.
+    /// Returns the operation that writes under this id, or null if the id belongs to no client operation.
     public @Nullable Operation operationOf(OperationId id) {
         for (Operation operation : operations) {
             if (id.equals(operation.write())) {
@@ -322,7 +325,7 @@ public final class History {
                 .toList();
     }
 
-    /// All events that were created for `key`.
+    /// Returns all events that were created for `key`.
     public List<Creating> creationsOf(Key key) {
         return creationsByKey.computeIfAbsent(
                 key,
@@ -335,7 +338,7 @@ public final class History {
         return partitions.of(key);
     }
 
-    /// The keys of a partition that show a value, as the last read of each saw it, in order.
+    /// Returns, in order, the keys of a partition that showed a value in their last read.
     public List<Key> livingKeys(int partition) {
         TreeMap<Key, Operation> last = new TreeMap<>();
         for (Operation read : operations) {
@@ -353,9 +356,9 @@ public final class History {
         return living;
     }
 
-    /// Counts one case that a checker has judged, whether it passed or not.
+    /// Counts one case that a checker has evaluated, whether the case passed or not.
     ///
-    /// @param rule the checker's name, followed by a dot and the rule if it checks several
+    /// @param rule the name of the checker's counter. A checker with several rules appends a dot and the rule.
     public void judged(String rule) {
         verdicts.add(rule, 1);
     }
@@ -368,12 +371,12 @@ public final class History {
         violations.add(sentence);
     }
 
-    /// Notes that power failed while writes of a namespace with `durability = os` were not on the disk yet.
+    /// Records that power failed while writes of a namespace with `durability = os` were not yet on disk.
     void unsyncedWritesLost() {
         unsyncedWritesLost = true;
     }
 
-    /// Whether acknowledged writes may be lost without a broken guarantee.
+    /// Returns whether acknowledged writes may have been lost without breaking a guarantee.
     boolean hasLostUnsyncedWrites() {
         return unsyncedWritesLost;
     }
@@ -382,7 +385,7 @@ public final class History {
         return violations;
     }
 
-    /// Tells the history which dots a simulated node created and what it purged.
+    /// Reports to the history which dots a simulated node created and which keys it purged.
     static final class Witness {
 
         private final World world;
@@ -405,7 +408,8 @@ public final class History {
             }
         }
 
-        /// All phases of one try share all but the last bits of their correlation.
+        /// Returns the id of an attempt. The correlation ids of all phases of an attempt differ only in their
+        /// last bits.
         private static long tryOf(long correlation) {
             return correlation >>> 4;
         }
@@ -438,7 +442,7 @@ public final class History {
                     .forEach(sibling -> noteOwnDelete(row, sibling));
         }
 
-        /// Whether a node deleted an expired value by itself, without a request of a client.
+        /// Returns whether a node deleted an expired value on its own, without a client request.
         private static boolean isOwnDelete(Sibling sibling) {
             return sibling.isDelete()
                     && sibling.operation().origin() == sibling.dot().actor().incarnation();

@@ -9,16 +9,17 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/// Runs a range of seeds of the leaderless [Simulation]. It fails if a run breaks a guarantee, or if a checker judged
-/// too few cases in all runs together.
+/// Runs a range of seeds of the leaderless [Simulation]. The test fails if a run breaks a guarantee, or if a checker
+/// evaluated too few cases in all runs together.
 ///
 /// `-Dmurmur.seeds` and `-Dmurmur.from` choose another range, and `-Dmurmur.seed` replays one seed. The minimums grow
-/// with the number of seeds. They do not apply to fewer seeds than the build runs, where rare cases may not occur.
+/// with the number of seeds. They do not apply when fewer seeds run than in the build, because rare cases may then
+/// not occur.
 enum LeaderlessSeeds {
     WITHOUT_MOVES(1000),
     WITH_MOVES(60);
 
-    /// How many cases of a rule must be judged per 1,000 seeds.
+    /// The number of cases of a rule that must be checked per 1,000 seeds.
     private record Minimum(String rule, long withoutMoves, long withMoves) {}
 
     /// Most minimums are 25 to 40 percent of the measured count. A minimum of 10 marks a case that is too rare to be
@@ -66,7 +67,8 @@ enum LeaderlessSeeds {
             new Minimum("SyncedBeforeAnswer", 13_000, 12_000),
             new Minimum("TreesFitRows", 2_900, 3_000));
 
-    /// Limits the results in memory, and how long a broken seed goes unreported.
+    /// The number of seeds per batch. It limits the results in memory and the delay before a failing seed is
+    /// reported.
     private static final int BATCH_SEEDS = 1000;
 
     private final int buildSeeds;

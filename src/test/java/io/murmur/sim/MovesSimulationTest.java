@@ -17,15 +17,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Every guarantee holds while an operator moves replicas and stewards decide epochs, all under the same faults, and
-/// every plan ends. Each seed is run without a leader, and with a Raft group.
+/// Simulates an operator who moves replicas while stewards decide epochs, all under the same faults. Every guarantee
+/// must hold, and every plan must finish. Each seed runs once with leaderless replication and once with a Raft group.
 @Execution(ExecutionMode.CONCURRENT)
 class MovesSimulationTest {
 
-    /// What both simulations tell of a run.
+    /// The part of a run's result that both simulations report.
     private record Run(long traceHash, List<String> violations) {}
 
-    /// The simulations.
+    /// The two simulations that this test runs.
     enum Kind {
         LEADERLESS,
         RAFT;
@@ -58,32 +58,37 @@ class MovesSimulationTest {
         }
     }
 
-    /// - 150, 194: a replica adopted the clock of a node that had handed over its rows.
-    /// - 567: a node was taken out of the cluster after an abort, while it still had to hand over its rows.
-    /// - 1,805: the one replica that a joining node still needed was declared lost.
-    /// - 4,636: a session went back while the write that it had seen was only on the node that left.
-    /// - 14,568: a node that was put back kept a purged value. It waited for more replicas than its partition had.
-    /// - 21,136, 31,399: a gap stayed in the clocks, since only one replica knew that nothing was missing.
-    /// - 32,941: a node that was put back waited for an announcement.
-    /// - 37,319: an increment counted a later one, because its key had expired.
+    /// Each of these seeds once found a bug:
+    ///
+    /// - 150, 194: a replica adopted the clock of a node that had handed off its rows.
+    /// - 567: a node was removed from the cluster after an abort, while it still had to hand off its rows.
+    /// - 1,805: the only replica that a joining node still needed was declared lost.
+    /// - 4,636: a session read older data while the write that it had seen was only on the node that left.
+    /// - 14,568: a restored node kept a purged value. It waited for more replicas than its partition had.
+    /// - 21,136, 31,399: a gap stayed in the clocks, because only one replica knew that nothing was missing.
+    /// - 32,941: a restored node waited for an announcement.
+    /// - 37,319: an increment counted a later increment, because its key had expired.
     @ParameterizedTest
     @ValueSource(longs = {150, 194, 567, 1_805, 4_636, 14_568, 21_136, 31_399, 32_941, 37_319})
     void keepsItsPromisesInSeedsThatOnceBrokeThem(long seed) {
         assertEquals(List.of(), Kind.LEADERLESS.run(seed, Safeguards.ALL).violations());
     }
 
-    /// - 6,740: one replica became two, and the new one got no rows until a majority without it would hold an entry.
+    /// Each of these seeds once found a bug:
+    ///
+    /// - 6,740: a group grew from one replica to two. The new replica got no rows until a majority without it held
+    ///   an entry.
     /// - 8,049: only the joining replica could win an election.
-    /// - 10,338: a write was answered when the entry of a new epoch was committed, before its own was.
-    /// - 22,042: a replica took a page of rows that was older than its log.
-    /// - 30,747: a node left with an epoch that it alone had learned.
+    /// - 10,338: a write was acknowledged when the entry of a new epoch was committed, before its own entry was.
+    /// - 22,042: a replica accepted a page of rows that was older than its log.
+    /// - 30,747: a node left with an epoch that no other node had learned.
     @ParameterizedTest
     @ValueSource(longs = {6_740, 8_049, 10_338, 22_042, 30_747})
     void keepsItsPromisesWithALeaderInSeedsThatOnceBrokeThem(long seed) {
         assertEquals(List.of(), Kind.RAFT.run(seed, Safeguards.ALL).violations());
     }
 
-    /// Each seed is the first that shows it, some of them the mistake of another system.
+    /// Each seed is the first one that detects the missing safeguard. Some cases reproduce a bug of another system.
     @ParameterizedTest
     @CsvSource({
         "LEADERLESS, FILL_FROM_SCRATCH, 9, a node that returns to a partition trusts what it once knew",

@@ -7,39 +7,38 @@ import io.murmur.leaderless.replica.ReplicaLimits;
 import io.murmur.sim.epochs.SimEpochs;
 import java.util.SplittableRandom;
 
-/// What one seed draws: first which faults are on and how strong (swarm testing), then the shape of cluster and
-/// load.
+/// The options that one seed draws. It first draws which faults are on and how strong they are (swarm testing), and
+/// then the shape of the cluster and the load.
 ///
-/// @param replicas N
-/// @param lossPercent of messages lost while the network is bad; likewise the other percentages
-/// @param crashes crashes and restarts during the run
-/// @param synced whether "durable" means on the disk; if not, a crash may lose what was acknowledged
-/// @param cleanStops whether processes may also be stopped in order
+/// @param replicas the number of replicas, N
+/// @param lossPercent the percentage of messages that are lost during faults. The other percentages work alike.
+/// @param crashes the number of crashes and restarts during the run
+/// @param synced whether "durable" means on disk. If not, a crash may lose acknowledged writes.
+/// @param cleanStops whether processes may also be shut down cleanly
 /// @param losesDataDirectory whether one node's database is replaced once by an older copy
-/// @param losesIdentity whether its identity file is replaced too, so that only other nodes can notice
-/// @param unaskedBytesMax every replica that a read asks sends objects up to this size whole, larger ones as
-///     digests
+/// @param losesIdentity whether that node's identity file is replaced too, so that only other nodes can detect the
+///     loss
+/// @param unaskedBytesMax the largest object that every replica sends whole in reply to a read. Larger objects are
+///     sent as digests.
 /// @param listsKeys whether clients also list and count keys
-/// @param refusalPeriods how often a node refuses for a while: its disk is full, its clock is ahead, or its
-///     rows are unreadable
-/// @param asksAllSometimes whether clients sometimes ask for all replicas instead of a quorum
-/// @param lastWriterWins the rule of the namespace: one value or all siblings
+/// @param refusalPeriods how often a node refuses requests for a while, because its disk is full, its clock is ahead,
+///     or its rows are unreadable
+/// @param asksAllSometimes whether clients sometimes require all replicas instead of a quorum
+/// @param lastWriterWins whether the namespace shows only the last value instead of all siblings
 /// @param expires whether values may get an expiry, see [#setsExpiries]
-/// @param exchanges whether nodes compare their replicas (anti-entropy); if not, only reads repair
-/// @param incrementsNumbers whether clients increment numbers; all values are then numbers
-/// @param changesCollections whether keys are sets and hashes, unless clients increment numbers
-/// @param passive whether a write is durable on one replica and the others fetch it; W is then 1
-/// @param addsToHyperLogLogs whether clients add to HyperLogLogs; then they use neither counters nor
-///     collections
-/// @param sessions whether each client has a session, in which it also reads at one replica
-/// @param sloppy whether other nodes take writes for replicas that cannot be reached (sloppy quorum)
-/// @param repair what reads do for replicas that are behind
-/// @param sendsChanges whether replicas are sent only the change of an object, however little that saves
-/// @param addsToElements whether clients increment fields of hashes, if they change elements; values are then
-///     numbers
-/// @param inFlightMax how many operations a coordinator carries out at once
-/// @param hidesSkippedCounters whether a node crashes before it loses its data directory and the others do not
-///     learn which counters it skipped: they then know events behind a gap that is never filled
+/// @param exchanges whether nodes compare their replicas (anti-entropy). If not, only reads repair replicas.
+/// @param incrementsNumbers whether clients increment numbers. All values are then numbers.
+/// @param changesCollections whether keys are sets and hashes. It has no effect if clients increment numbers.
+/// @param passive whether a write is durable on one replica and the other replicas fetch it. W is then 1.
+/// @param addsToHyperLogLogs whether clients add to HyperLogLogs. They then use neither counters nor collections.
+/// @param sessions whether each client has a session, in which it also reads from a single replica
+/// @param sloppy whether fallback nodes accept writes for unreachable replicas (sloppy quorum)
+/// @param repair how reads repair replicas that are behind
+/// @param sendsChanges whether replicas receive only the delta of an object, even if that saves little
+/// @param addsToElements whether clients that change elements increment fields of hashes. Values are then numbers.
+/// @param inFlightMax the number of operations that a coordinator executes at the same time
+/// @param hidesSkippedCounters whether a node crashes before it loses its data directory, and the other nodes do not
+///     learn which counters it skipped. They then know events beyond a gap that is never filled.
 record Options(
         int nodes,
         int replicas,
@@ -83,7 +82,8 @@ record Options(
         boolean addsToElements,
         boolean hidesSkippedCounters) {
 
-    /// A mode is on if its draw gives this value. The values keep runs of the seeds that tests name unchanged.
+    /// A mode is on if its random draw gives the mode's value. The values are chosen so that the seeds which tests
+    /// name keep their runs.
     private static final int PASSIVE = 0;
 
     private static final int IN_SESSIONS = 2;
@@ -104,8 +104,8 @@ record Options(
 
     private static final int NODES_MAX = 5;
 
-    /// Additional network partitions of sloppy runs: substitutes are used only where too few replicas can be
-    /// reached.
+    /// The number of additional network partitions in runs with sloppy quorums. Fallback nodes are used only when
+    /// too few replicas are reachable.
     private static final int EXTRA_PARTITIONS = 3;
 
     static Options draw(SplittableRandom random) {
@@ -292,24 +292,25 @@ record Options(
                 hidesSkippedCounters);
     }
 
-    /// Whether other nodes also hold everything acknowledged, where rows of one node become corrupt.
+    /// Returns whether other nodes also hold every acknowledged write when the rows of one node become corrupt.
     private boolean keepsEnoughCopies() {
         return exchanges && synced && !losesDataDirectory && !asksAllSometimes && !passive;
     }
 
-    /// What an operator may do without giving up a guarantee.
+    /// Returns the changes that an operator may make without giving up a guarantee.
     SimEpochs.Liberties liberties() {
         return new SimEpochs.Liberties(!passive, keepsEnoughCopies());
     }
 
-    /// Only replicas restore corrupt rows, so one on a node that joins or leaves holds up its plan.
+    /// Returns whether the run may move replicas. Only replicas restore corrupt rows, so a corrupt row on a joining
+    /// or leaving node would block the plan.
     boolean allowsMoves() {
         return exchanges && nodes > replicas && corruptRows == 0;
     }
 
-    /// The same options for a passive namespace.
+    /// Returns the same options for a passive namespace.
     ///
-    /// @param readsAll whether reads ask all replicas, so that they miss nothing
+    /// @param readsAll whether reads ask all replicas, so that they miss no write
     private Options passively(boolean readsAll) {
         Modes modes = new Modes(
                 true,
@@ -369,56 +370,57 @@ record Options(
                 modes.hidesSkippedCounters());
     }
 
-    /// Whether there are nodes that can act as substitutes for replicas, and exchanges that hand their writes
-    /// back.
+    /// Returns whether the run has nodes that can act as fallback nodes, and anti-entropy that hands their writes
+    /// back to the replicas.
     private boolean hasSubstitutes() {
         return replicas < NODES_MAX && exchanges;
     }
 
-    /// Whether pulls alone bring the replicas together: no node forgets which events it announced, and no node
-    /// was sent events that it could not store.
+    /// Returns whether pulls alone make the replicas converge. That requires that no node forgets which events it
+    /// announced, and that no node was sent events that it could not store.
     boolean pullsAlone() {
         return passive && !exchanges && crashes == 0 && !losesDataDirectory && refusalPeriods == 0;
     }
 
-    /// Whether each read at a majority must show at least what the read before it showed.
+    /// Returns whether each read from a majority must be at least as new as the previous read.
     boolean readsGoForward() {
         return 2 * readQuorum > replicas && repair == ReadRepair.BLOCKING;
     }
 
-    /// Whether a read quorum always overlaps a write quorum.
+    /// Returns whether a read quorum always overlaps a write quorum.
     boolean readsMeetWrites() {
         return readQuorum + writeQuorum > replicas && !sloppy;
     }
 
-    /// Whether clients give values an expiry. They do so only where clocks are right and purges are reliable.
+    /// Returns whether clients give values an expiry. They do so only if clocks are correct and purges are
+    /// reliable.
     boolean setsExpiries() {
         return expires && !clocksWrong && !losesDataDirectory && exchanges;
     }
 
-    /// The rule of the namespace.
+    /// Returns the conflict rule of the namespace.
     ConflictRule conflict() {
         return lastWriterWins ? ConflictRule.LAST_WRITER : ConflictRule.SIBLINGS;
     }
 
-    /// Whether clients change elements.
+    /// Returns whether clients change elements.
     boolean changesElements() {
         return changesCollections && !incrementsNumbers;
     }
 
-    /// Whether clients increment fields of hashes. The sums of passive namespaces are not checked.
+    /// Returns whether clients increment fields of hashes. The sums of passive namespaces are not checked.
     boolean incrementsElements() {
         return addsToElements && changesElements() && !passive;
     }
 
-    /// Whether clients change elements or add to HyperLogLogs. The history then records the mutation of each
-    /// write.
+    /// Returns whether clients change elements or add to HyperLogLogs. The history then records the mutation of
+    /// each write.
     boolean changesParts() {
         return changesElements() || addsToHyperLogLogs;
     }
 
-    /// Whether messages arrive in time unless there is a network partition, no node is overloaded, and a
-    /// restarted node serves without waiting for all others ([SimNode]).
+    /// Returns whether all of these hold: messages arrive in time unless the network is partitioned, no node is
+    /// overloaded, and a restarted node serves without waiting for all other nodes ([SimNode]).
     boolean isTimely() {
         return inFlightMax >= clients && lossPercent == 0 && latePercent == 0 && !(losesDataDirectory && losesIdentity);
     }

@@ -30,8 +30,9 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// One client: plain and contextual writes, deletes and reads, one at a time, each through a random node. A
-/// write with an unknown result is sometimes retried with the same operation id through another node.
+/// A simulated client. It sends writes with and without a context, deletes and reads. It sends one at a time, each
+/// through a random node. A write with an unknown outcome is sometimes retried through another node, with the same
+/// operation id.
 final class SimClient {
 
     private static final long TIMEOUT_MILLIS = 1500;
@@ -41,7 +42,7 @@ final class SimClient {
     private final long origin;
     private final SplittableRandom random;
     private final TreeMap<Key, CausalPast> lastSeen = new TreeMap<>();
-    /// What its session has seen, by partition.
+    /// The events that the client's session has seen, by partition.
     private final TreeMap<Integer, VersionVector> session = new TreeMap<>();
     private int left;
     private long sequence;
@@ -128,8 +129,8 @@ final class SimClient {
         write(operation, new ClientOperation.Put(key, mutation, past, id, tries, level()), 3);
     }
 
-    /// Every other key is a hash, the others are sets. There are few element names, so that writes of clients
-    /// conflict.
+    /// Changes the elements of a key. About half of the keys are hashes, and the others are sets. There are few
+    /// element names, so that the clients' writes conflict.
     private void change(Key key, OperationId id) {
         KeyType type = key.hash() % 2 == 0 ? KeyType.HASH : KeyType.SET;
         if (cluster.options().incrementsElements()
@@ -170,7 +171,8 @@ final class SimClient {
         write(operation, new ClientOperation.Put(key, add, null, id, AttemptCount.ONLY, level()), 1);
     }
 
-    /// There are few elements, so that writes of clients conflict, but enough that some are always missing.
+    /// Adds elements to a HyperLogLog. There are few elements, so that the clients' writes conflict, but enough
+    /// that some are always missing.
     private void addToHyperLogLog(Key key, OperationId id) {
         List<byte[]> names = new ArrayList<>();
         for (int left = random.nextInt(3) == 0 ? 2 : 1; left > 0; left--) {
@@ -184,7 +186,7 @@ final class SimClient {
         write(operation, new ClientOperation.Put(key, mutation, null, id, AttemptCount.ONLY, level()), 1);
     }
 
-    /// Sometimes the bytes of a HyperLogLog, so that later additions can succeed.
+    /// Returns a value to write. Sometimes this is an encoded HyperLogLog, so that later additions can succeed.
     private Value value(OperationId id) {
         if (cluster.options().addsToHyperLogLogs() && random.nextInt(4) == 0) {
             return Value.ofOwned(RedisForm.write(HyperLogLog.EMPTY));
@@ -202,7 +204,7 @@ final class SimClient {
         write(operation, new ClientOperation.Put(key, new CounterAdd(amount), null, id, AttemptCount.ONLY, level()), 1);
     }
 
-    /// The expiry of a value, or the one that an expire command sets; mostly none.
+    /// Returns the expiry for a value or for an expire command. Usually there is none.
     private long end(boolean plain) {
         if (!cluster.options().setsExpiries()
                 || !plain
@@ -223,14 +225,14 @@ final class SimClient {
                                 : cluster.options().changesParts() ? 300 : 3_000);
     }
 
-    /// Sometimes all replicas, otherwise the default of the namespace.
+    /// Returns the quorum for a request: sometimes all replicas, otherwise the namespace's default.
     private int level() {
         return cluster.options().asksAllSometimes() && random.nextInt(6) == 0
                 ? cluster.options().replicas()
                 : 0;
     }
 
-    /// Asks for one page or one count. While there are faults, the only guarantee is that a page is in order.
+    /// Requests one page or one count. During faults, the only guarantee is that a page is in order.
     private void listOrCount() {
         int partition = random.nextInt(cluster.options().partitions());
         if (random.nextBoolean()) {
@@ -252,7 +254,7 @@ final class SimClient {
                 ++sequence, key, null, true, cluster.world().nanos());
         cluster.history().add(operation);
         var get = new ClientOperation.Get(key, level());
-        // If replicas differ, a read makes the merged object durable on W replicas before it answers.
+        // If replicas differ, a read makes the merged object durable on W replicas before it replies.
         int needed = Math.max(
                 cluster.options().writeQuorum(),
                 get.readQuorum() > 0 ? get.readQuorum() : cluster.options().readQuorum());
@@ -267,7 +269,7 @@ final class SimClient {
     }
 
     private void noteTold(History.Operation operation, ClientOperation.Put put, Outcome outcome) {
-        // While the first replica of a key changes, two may carry out its writes.
+        // While the first replica of a key changes, two replicas may execute the key's writes.
         SimEpochs epochs = cluster.epochs();
         if (outcome instanceof Outcome.Written written
                 && (epochs == null || !epochs.hasChangedSince(operation.startNanos() - Conditions.SETTLE_NANOS))
@@ -323,21 +325,21 @@ final class SimClient {
                 known.add(node.disk().object(write.key()).context().merge(purged));
             }
         }
-        // A substitute keeps a write until a write quorum of replicas holds it.
+        // A fallback node keeps a write until a write quorum of replicas holds it.
         int needed = cluster.options().sloppy()
                 ? Math.min(writeQuorum, cluster.options().writeQuorum())
                 : writeQuorum;
         cluster.history().note(new Fact.Disks(write, needed, known, lost));
     }
 
-    /// Takes an outcome, and a function that says whether a quorum of a given size was reachable for the
+    /// Receives an outcome, and a function that says whether a quorum of a given size was reachable for the
     /// operation.
     private interface Taker {
         void accept(Outcome outcome, IntPredicate owes);
     }
 
-    /// Submits through a random running node. If no answer comes, the client gives up and the result is
-    /// unknown.
+    /// Submits an operation through a random running node. If no reply arrives, the client times out and the
+    /// outcome is unknown.
     private void submit(ClientOperation operation, Taker whenDone) {
         int at = random.nextInt(nodes.size());
         SimNode node = nodes.get(at);
@@ -394,8 +396,9 @@ final class SimClient {
                                 cluster.world().nanos()));
     }
 
-    /// The replicas of a key change, so all nodes have to be well. A node that joins while its clock is ahead takes
-    /// operations for forgotten until that time has come. One that was declared lost owes nothing.
+    /// Returns whether a request must succeed in a run with moves. The replicas of a key change, so all nodes must
+    /// be healthy. Clocks must be correct too: a node that joins while its clock is ahead treats operations as
+    /// forgotten until that time has come. A node that was declared lost need not serve any request.
     private boolean isOwedWhileMoving(int at, long began) {
         SimEpochs epochs = cluster.epochs();
         return epochs == null

@@ -22,11 +22,11 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What all nodes of a run share: names, partition map, namespaces and safeguards.
+/// The state that all nodes of a run share: names, partition map, namespaces and safeguards.
 ///
 /// @param first the partition map with which the cluster was formed
-/// @param namespaces with which it was formed
-/// @param epochs null if no replica moves
+/// @param namespaces the namespaces with which the cluster was formed
+/// @param epochs the stewards and the operator; null if no replica moves
 record SimCluster(
         World world,
         Options options,
@@ -38,8 +38,8 @@ record SimCluster(
         Namespaces namespaces,
         @Nullable SimEpochs epochs) {
 
-    /// How long a request may still run after an unknown result: the longest pause of a node plus the timeout
-    /// of a client.
+    /// The time for which a request may still run after its outcome was reported as unknown. It is the longest
+    /// pause of a node plus the timeout of a client.
     private static final long LINGERING_NANOS = 3_000 * World.MILLI;
 
     static SimCluster draw(World world, Options options, Safeguards safeguards) {
@@ -70,7 +70,7 @@ record SimCluster(
                 null);
     }
 
-    /// The same cluster with stewards.
+    /// Returns the same cluster with stewards.
     SimCluster moving(SimEpochs.Links links) {
         ClusterTerms terms = SimEpochs.termsOf(ids.size(), options.replicas(), options.partitions());
         SimEpochs stewards = new SimEpochs(world, safeguards, ids, terms, links, history::violate);
@@ -86,12 +86,12 @@ record SimCluster(
                 stewards);
     }
 
-    /// The last partition map that any node has learned.
+    /// Returns the latest partition map that any node has learned.
     PartitionMap partitionMap() {
         return epochs == null ? first : epochs.latest().partitionMap();
     }
 
-    /// The namespaces of an epoch. With one more replica, writes need one more.
+    /// Returns the namespaces of an epoch. If the epoch has one more replica, the write quorum grows by one.
     Namespaces namespacesIn(FormedCluster formed) {
         FormedCluster.Rules next = formed.nextRules();
         int more = Math.max(formed.rules().replicas(), next == null ? 0 : next.replicas()) - options.replicas();
@@ -110,8 +110,8 @@ record SimCluster(
         return next == null ? grown : grown.changing(null);
     }
 
-    /// Notes that requests of clients have ended. If no replica reported the result, a paused replica may still
-    /// carry them out later.
+    /// Records that client requests have ended. If no replica reported the outcome, a paused replica may still
+    /// execute the requests later.
     void ended(int requests, Outcome outcome) {
         boolean isOver = !(outcome instanceof Outcome.Failed(var failure)
                 && (failure == Failure.UNKNOWN || failure == Failure.TRY_AGAIN));
@@ -122,7 +122,7 @@ record SimCluster(
         }
     }
 
-    /// Without exchanges, lost data is not restored and nothing is purged, so the safeguards for both are off.
+    /// Switches off the safeguards for restoring lost data and for purging. Neither happens without anti-entropy.
     private static Safeguards withoutPurges(Safeguards safeguards) {
         Safeguard[] off = Stream.of(Safeguard.values())
                 .filter(safeguard -> safeguard == Safeguard.REFUSE_SEEN_BEFORE || !safeguards.has(safeguard))
@@ -130,7 +130,7 @@ record SimCluster(
         return Safeguards.without(off);
     }
 
-    /// The partitions that a node holds, as a replica or as a substitute for one.
+    /// Returns the partitions that a node holds, as a replica or as a fallback node.
     List<Integer> partitionsOf(NodeId node) {
         List<Integer> held = new ArrayList<>(first.partitionsOf(node));
         if (namespaces.anySloppy() || epochs != null) {
@@ -139,14 +139,14 @@ record SimCluster(
         return held;
     }
 
-    /// Whether a node is a replica of a key, or may act as a substitute for one.
+    /// Returns whether a node is a replica of a key or may act as a fallback node for it.
     boolean mayHold(NodeId node, Key key) {
         return namespaces.of(key).sloppy()
                 || epochs != null
                 || first.isReplica(node, first.partitions().of(key));
     }
 
-    /// The replicas of a key, by index.
+    /// Returns the node indexes of a key's replicas.
     List<Integer> replicasOf(Key key) {
         return partitionMap().replicasOf(first.partitions().of(key)).stream()
                 .map(ids::indexOf)

@@ -27,16 +27,20 @@ import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// One node's data directory as the storage package writes it ([ModelDataDirectory], which real data
-/// directories are compared with): batches of journal records and rows, atomic, durable in the order of
-/// submission. A snapshot is saved first. When it is durable, the events are deleted that only older snapshots
-/// need. When that is durable, old snapshots are deleted. A crash keeps a prefix of the batches in flight.
+/// Simulates one node's data directory as the storage package writes it. It uses [ModelDataDirectory], which other
+/// tests compare with real data directories.
+///
+/// Batches of journal records and rows are atomic, and they become durable in the order of submission. A crash keeps
+/// a prefix of the batches in flight.
+///
+/// A snapshot takes three steps, each after the previous one is durable: the snapshot is saved, the events that only
+/// older snapshots need are deleted, and the old snapshots are deleted.
 final class SimDisk {
 
-    /// Snapshots are kept as the lanes of a node keep them.
+    /// The number of snapshots that are kept, as in the lanes of a real node.
     private static final int SNAPSHOTS_KEPT = 2;
 
-    /// What is durable.
+    /// The durable content of the disk.
     private static final class Content {
         private ModelDataDirectory dataDirectory = new ModelDataDirectory();
         private DataDirectoryStarts starts = DataDirectoryStarts.NONE;
@@ -53,15 +57,15 @@ final class SimDisk {
         }
     }
 
-    /// What becomes durable in one step.
+    /// The changes that become durable in one step.
     ///
-    /// @param recorded what a batch of a lane records; empty if the step only deletes old data
+    /// @param recorded the records of a lane's batch; empty if the step only deletes old data
     private record Batch(List<Recorded> recorded, Consumer<ModelDataDirectory> step, Runnable onDisk) {}
 
     private Content durable = new Content();
     private @Nullable Content backup;
     private final List<Batch> inFlight = new ArrayList<>();
-    /// Keys with corrupt objects, until they are written anew.
+    /// The keys whose objects are corrupt. A key is removed when it is written again.
     private final TreeSet<Key> corrupt = new TreeSet<>();
 
     /// Submits a batch; [#oldestDurable] makes it durable when its sync has returned.
@@ -84,7 +88,7 @@ final class SimDisk {
         return rows;
     }
 
-    /// Submits a snapshot of all that was submitted of its lane before.
+    /// Submits a snapshot of everything that was submitted for the lane so far.
     void submitSnapshot(int lane, byte[] state) {
         String id = journal(lane);
         submit(dataDirectory -> dataDirectory.saveSnapshot(id, dataDirectory.highest(id), state));
@@ -130,7 +134,7 @@ final class SimDisk {
         return lost;
     }
 
-    /// Whether a batch counts as durable before it is synced.
+    /// Returns whether a batch counts as durable before it is synced.
     private static boolean mayBeLost(Batch batch) {
         return !batch.recorded().isEmpty() && !needsSync(batch.recorded());
     }
@@ -147,7 +151,8 @@ final class SimDisk {
         return replayed;
     }
 
-    /// What a reader sees: rows on the disk, and rows of unsynced batches that are in the kernel's page cache.
+    /// Returns the object that a reader sees. A reader sees the rows on disk, and the rows of unsynced batches that
+    /// are in the kernel's page cache.
     StoredObject object(Key key) {
         for (Batch batch : inFlight.reversed()) {
             for (Recorded recorded : batch.recorded().reversed()) {
@@ -169,7 +174,7 @@ final class SimDisk {
                 : new ReplicaReply.HeldDigest(correlation, ObjectDigest.of(object));
     }
 
-    /// A page of rows in hash order, including rows of deleted keys.
+    /// Returns a page of rows in hash order, including the rows of deleted keys.
     ReplicaReply.RowsListed rows(ReplicaRequest.ListRows asked, ToIntFunction<Key> partitions) {
         RowPage page = new RowPage(asked);
         for (Key key : keys()) {
@@ -184,7 +189,7 @@ final class SimDisk {
         return page.listed();
     }
 
-    /// Every key with a readable row, in hash order.
+    /// Returns every key with a readable row, in hash order.
     List<Key> keys() {
         TreeSet<Key> keys = new TreeSet<>(durable.dataDirectory.keys());
         for (Batch batch : inFlight) {
@@ -211,14 +216,15 @@ final class SimDisk {
         return corrupt;
     }
 
-    /// What the indexes say of a key whose object cannot be read; null if it can be read.
+    /// Returns what the indexes know about a key whose object is unreadable, or null if the object is readable.
     Loaded.@Nullable Damage damageOf(Key key) {
         StoredObject object = object(key);
         List<Dot> dots = object.siblings().stream().map(Sibling::dot).toList();
         return corrupt.contains(key) ? new Loaded.Damage(ObjectDigest.contentOf(object), object.isAlive(), dots) : null;
     }
 
-    /// The live parts of events that are to become void. The writer numbers its events per partition.
+    /// Returns the live parts of the events that are about to become void. The writer numbers its events per
+    /// partition.
     Loaded.@Nullable Damage remainsOf(ReplicaRequest.VoidVote vote, ToIntFunction<Key> partitionOf) {
         List<Dot> dots = keys().stream()
                 .filter(key -> partitionOf.applyAsInt(key) == vote.routing().partition())
@@ -248,27 +254,27 @@ final class SimDisk {
         durable = backup == null ? new Content() : backup.copy();
     }
 
-    /// The process starts that the data directory has recorded.
+    /// Returns the process starts that the data directory has recorded.
     DataDirectoryStarts starts() {
         return durable.starts;
     }
 
-    /// Forgets the recorded starts, as the data belong to a new incarnation.
+    /// Forgets the recorded starts, because the data belongs to a new incarnation.
     void forgetStarts() {
         durable.starts = DataDirectoryStarts.NONE;
     }
 
-    /// The number of durable writes, as the chain of a data directory counts them.
+    /// Returns the chain number of the data directory, which counts its durable writes.
     long chain() {
         return durable.chain;
     }
 
-    /// The chain number that [#rollBack] would go back to.
+    /// Returns the chain number that [#rollBack] would go back to.
     long chainOfBackup() {
         return backup == null ? 0 : backup.chain;
     }
 
-    /// Stops the process in order: everything in flight reaches the disk.
+    /// Shuts the process down cleanly: every batch in flight reaches the disk.
     void stopCleanly() {
         while (!inFlight.isEmpty()) {
             oldestDurable();
@@ -278,7 +284,7 @@ final class SimDisk {
 
     /// Records that a process starts on this data directory.
     ///
-    /// @return whether the process before it was stopped in order
+    /// @return whether the previous process was shut down cleanly
     boolean open(long boot) {
         boolean clean = durable.clean;
         durable.clean = false;

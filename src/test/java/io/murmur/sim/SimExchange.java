@@ -53,15 +53,15 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The exchanges (anti-entropy) of one simulated node: sends and answers requests as the actor does.
+/// Runs anti-entropy (exchanges) for one simulated node. It sends and handles requests as the real actor does.
 final class SimExchange implements Holdings {
 
     static final long TICK_MILLIS = 50;
 
     private static final int SCRUB_TICKS = 20;
 
-    /// Exchanges have the node to themselves for this many ticks, then give way to this many clients for as
-    /// long.
+    /// The number of ticks in each of two alternating periods. In one period, exchanges have the node to
+    /// themselves. In the other, they give way to [#CLIENTS] clients.
     private static final int CROWDED_TICKS = 60;
 
     private static final int CLIENTS = 2;
@@ -75,14 +75,14 @@ final class SimExchange implements Holdings {
     private final RestoreMachine restores;
     private final HandoffMachine handoffs;
     private final @Nullable FillMachine fills;
-    /// Whether it compares and purges; if not, it only pulls.
+    /// Whether this node compares replicas and purges keys. If not, it only pulls.
     private final boolean exchanges;
     private final Responder responder;
     private final LaneSurveyor surveyor;
     private final Partitions partitions;
     private long ticks;
 
-    /// What the exchanges need of their node.
+    /// The services that the exchanges need from their node.
     interface Shell extends SimLane.Shell {
         List<SimLane> lanes();
 
@@ -91,18 +91,18 @@ final class SimExchange implements Holdings {
         /// Called with each notice of an exchange.
         void noticed(ExchangeNotice notice);
 
-        /// Whether other nodes may rely on the data of this one.
+        /// Returns whether other nodes may rely on this node's data.
         boolean isSource();
 
-        /// How many other nodes must answer before the data of this one are complete.
+        /// Returns the number of other nodes that must reply before this node's data is complete.
         int sourcesNeeded();
 
         Namespaces namespaces();
 
-        /// Changes whenever there is a reason to compare again soon.
+        /// Returns a number that changes whenever there is a reason to compare replicas again soon.
         long changes();
 
-        /// Whether quorums change, so that this node has to catch up in all its partitions.
+        /// Returns whether quorums are changing, so that this node has to catch up in all its partitions.
         boolean catchesUpAll();
     }
 
@@ -151,7 +151,7 @@ final class SimExchange implements Holdings {
         }
     }
 
-    /// How far the moves of this node are.
+    /// Returns the progress of this node's moves.
     Steps.Facts facts() {
         var done = new Moves.Done(Objects.requireNonNull(fills).caughtUp(), handoffs.emptied());
         return new Steps.Facts(done, handoffs.emptyEpoch(), Steps.Prefix.UNKNOWN);
@@ -290,7 +290,7 @@ final class SimExchange implements Holdings {
         shell.send(to, responder.answer(request, finding, this), -1);
     }
 
-    /// A request whose answer is put together from several lanes.
+    /// A request whose reply is assembled from several lanes.
     private final class Asking {
         private final NodeId from;
         private final SyncRequest request;

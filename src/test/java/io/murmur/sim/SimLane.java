@@ -27,10 +27,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// One lane of a simulated node: gathers requests while a batch is on its way to the disk, as the actor does.
+/// One lane of a simulated node. Like the real actor, it collects requests while a batch is being written to disk.
 final class SimLane {
 
-    /// What the lane needs of its node.
+    /// The services that the lane needs from its node.
     interface Shell {
         /// Makes the batch durable later, then runs `onDisk`, then `then`, unless the node crashes before.
         void persist(int lane, List<Recorded> batch, Runnable onDisk, Runnable then);
@@ -41,27 +41,27 @@ final class SimLane {
 
         SimDisk disk();
 
-        /// The live parts of events that are to become void; null if there are none.
+        /// Returns the live parts of the events that are about to become void, or null if there are none.
         Loaded.@Nullable Damage remainsOf(ReplicaRequest.VoidVote vote);
 
-        /// Whether rows can be read.
+        /// Returns whether rows can be read.
         boolean reads();
 
-        /// Tells the history of a created dot, if the output carries one.
+        /// Reports a created dot to the history, if the output carries one.
         void note(Output<ReplicaReply> output);
 
-        /// Tells the history of a purge, if the durable record is one.
+        /// Reports a purge to the history, if the durable record is a purge.
         void note(Recorded recorded);
 
         void run(Output<ReplicaReply> output);
 
-        /// Whether a survey must wait until all decisions are durable.
+        /// Returns whether a survey must wait until all decisions are durable.
         boolean surveysWait();
 
-        /// The cluster state that the node knows now.
+        /// Returns the cluster state that the node currently knows.
         ClusterState known();
 
-        /// All reasons why the node currently refuses changes.
+        /// Returns all reasons why the node currently refuses changes.
         Set<Refusal> closed();
 
         Now now();
@@ -75,7 +75,7 @@ final class SimLane {
     private final LaneState state;
     private final List<Waiting> waiting = new ArrayList<>();
     private final List<Consumer<LaneState>> surveys = new ArrayList<>();
-    /// The dots of each partition that were applied without a gap; durable.
+    /// The dots of each partition that were durably applied without a gap.
     private final TreeMap<Integer, VersionVector> applied = new TreeMap<>();
     private boolean persisting;
 
@@ -109,7 +109,7 @@ final class SimLane {
         carryOut(decider.decide(state, new LaneCommand.Start(clean, lost, foreign), shell.now()));
     }
 
-    /// Answers a read that must include earlier events, as the reader actor does beside the lane.
+    /// Serves a read that must include earlier events. In a real node, the reader actor does this outside the lane.
     ReplicaReply readAfter(ReplicaRequest.ReadAfter after, SimDisk disk) {
         boolean isBehind = shell.known().isJoining(after.routing().partition())
                 || !applied.getOrDefault(after.routing().partition(), VersionVector.EMPTY)
@@ -198,7 +198,7 @@ final class SimLane {
             decider.evolve(state, recorded);
         }
         persisting = true;
-        // A crash may keep durable data and lose the message about it, so the history is told by the disk.
+        // A crash may keep durable data but lose the message about it, so the disk reports to the history.
         Runnable onDisk = () -> {
             decision.afterDurable().forEach(shell::note);
             decision.events().forEach(shell::note);

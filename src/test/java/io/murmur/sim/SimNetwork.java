@@ -9,8 +9,8 @@ import io.murmur.sim.check.Conditions;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/// Delivers messages between nodes, or does not: delay per link, loss, duplication, reordering, messages that
-/// come minutes late, and network partitions in one direction or both.
+/// Simulates the network between nodes. Its faults are a delay per link, loss, duplication, reordering, very late
+/// messages, and network partitions in one or both directions.
 final class SimNetwork {
 
     /// Receives each message that arrives.
@@ -74,7 +74,7 @@ final class SimNetwork {
         });
     }
 
-    /// Carries something other than envelopes, with the same faults.
+    /// Delivers something other than an envelope, with the same faults.
     void carry(int from, int to, Runnable arrival) {
         if (from == to || !(linkDown[from][to] || (hasFaults && chance(options.lossPercent())))) {
             long late = from != to && hasFaults && chance(options.latePercent()) ? random.nextLong(LATE_NANOS) : 0;
@@ -86,7 +86,7 @@ final class SimNetwork {
         return percent > 0 && random.nextInt(100) < percent;
     }
 
-    /// From now on the other nodes do not learn which counters this node skipped. A negative number ends that.
+    /// Prevents the other nodes from learning which counters this node skipped. A negative `node` ends that.
     void hideSkippedCounters(int node) {
         hidingNode = node;
     }
@@ -136,7 +136,7 @@ final class SimNetwork {
         forEachLink((from, to) -> conditions.linkDown(from, to, linkDown[from][to], world.nanos()));
     }
 
-    /// From now on no message is lost, duplicated or late.
+    /// Ends the faults. No further message is lost, duplicated or late.
     void endFaults() {
         hasFaults = false;
         restoreAllLinks();

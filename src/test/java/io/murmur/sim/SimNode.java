@@ -54,12 +54,12 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// One simulated process and its data directory: a thin replacement for the actors around the core.
+/// One simulated process with its data directory. It is a thin replacement for the actors around the core.
 final class SimNode implements SimExchange.Shell, SimSteward.Shell {
 
     private static final long HEARTBEAT_MILLIS = 100;
     private static final long REPLACED_MILLIS = 500;
-    /// How long the kernel keeps unsynced writes in memory.
+    /// The longest time for which the kernel keeps unsynced writes in memory.
     private static final long KERNEL_MILLIS_MAX = 400;
     private static final long TIDYING_NANOS = 20 * World.MILLI;
 
@@ -155,7 +155,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
                 && Objects.requireNonNull(bootstrap).isDone(known());
     }
 
-    /// Whether it knows that it is no member any more.
+    /// Returns whether this node knows that it has been removed from the cluster.
     boolean hasDeparted() {
         return steward != null && !steward.isMember();
     }
@@ -192,7 +192,8 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         return namespaces;
     }
 
-    /// A real node counts changes of the cluster, too. Without moves replicas converge in time even if it does not.
+    /// Counts durable writes and, in runs with moves, changes of the cluster. A real node always counts both.
+    /// Without moves, the replicas converge in time even if cluster changes are not counted.
     @Override
     public long changes() {
         return disk.chain() + (steward == null ? 0 : others.changes());
@@ -203,7 +204,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         return steward != null && Steps.catchesUpAll(steward.formed(), self.node());
     }
 
-    /// The cluster state that this node knows now.
+    /// Returns the cluster state that this node currently knows.
     @Override
     public ClusterState known() {
         return others.state(self, answers());
@@ -243,9 +244,9 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         return new OwnProgress(disk.starts(), disk.chain(), answers());
     }
 
-    /// Whether the node serves. Its rule is that of [io.murmur.cluster.membership.MembershipMachine]. However,
-    /// where only other nodes can notice that a data directory was replaced by an old copy, it waits for them
-    /// without limit.
+    /// Returns whether the node serves requests. The rule is that of
+    /// [io.murmur.cluster.membership.MembershipMachine], with one exception. If only other nodes can detect that a
+    /// data directory was replaced by an old copy, the node waits for them without a timeout.
     private boolean answers() {
         boolean patient =
                 cluster.options().losesDataDirectory() && cluster.options().losesIdentity();
@@ -353,7 +354,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         };
     }
 
-    /// How many live keys this node has counted, without reading its rows.
+    /// Returns this node's count of live keys, without reading its rows.
     KeyCounts livingKeys(int partition) {
         ReplicaState replica = lanes.get(partition % lanes.size()).state().replica(partition);
         return replica == null ? KeyCounts.NONE : replica.livingKeys();
@@ -415,7 +416,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         }
     }
 
-    /// Carries out a client's operation; `whenDone` gets the outcome unless the process dies first.
+    /// Executes a client's operation. `whenDone` receives the outcome unless the process dies first.
     void submit(ClientOperation operation, long timeoutMillis, Consumer<Outcome> whenDone) {
         long ticket = ++tickets;
         OperationTrace trace = new OperationTrace(self.node(), cluster.world().nanos(), ticket % 2 == 0);
@@ -434,7 +435,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         }
     }
 
-    /// Ends the process, either in order or at once, as when power fails.
+    /// Ends the process, either cleanly or abruptly, as in a power failure.
     void stop(boolean clean) {
         alive = false;
         cluster.conditions().away(index, true, cluster.world().nanos());
@@ -449,7 +450,8 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         }
     }
 
-    /// Replaces the data directory by an older copy for the next start. The identity file shows it.
+    /// Replaces the data directory by an older copy for the next start. The node detects that from its identity
+    /// file.
     void loseData() {
         rollBack();
         forgetOwnPast();
@@ -486,7 +488,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         noteAbilities();
     }
 
-    /// Whether this node could tell `other` that its data directory is an old copy.
+    /// Returns whether this node could tell `other` that the data directory of `other` is an old copy.
     boolean remembersMoreThanTheBackupOf(SimNode other) {
         PeerProgress remembered = others.memoryOf(other.self.node());
         return remembered.incarnation() == other.self.incarnation() && remembered.synced() > other.disk.chainOfBackup();
@@ -501,7 +503,8 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         });
     }
 
-    /// For a while its disk is full, its clock is ahead, or its rows are unreadable.
+    /// Makes the node refuse requests for a while, because its disk is full, its clock is ahead, or its rows are
+    /// unreadable.
     void refuseFor(int why, long nanos) {
         currentRefusal =
                 List.of(Refusal.DISK_FULL, Refusal.CLOCK_AHEAD, Refusal.ROTTEN).get(why);
@@ -530,7 +533,8 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         }
     }
 
-    /// Each step waits until the one before is durable, as with Pekko's retention: power may fail between them.
+    /// Takes a snapshot of a lane. As with Pekko's retention, each step waits until the previous step is durable,
+    /// and power may fail between steps.
     private void snapshot(int lane) {
         disk.submitSnapshot(lane, lanes.get(lane).state().toBytes());
         afterTidying(() -> {
@@ -597,7 +601,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         return disk.remainsOf(vote, this::partitionOf);
     }
 
-    /// A corrupt row is reported by the reader that finds it.
+    /// Returns whether the key's row is corrupt. The reader that finds a corrupt row reports it.
     private boolean isCorrupt(Key key) {
         boolean isCorrupt = disk.corrupt().contains(key);
         if (isCorrupt) {
@@ -670,7 +674,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         return lostData;
     }
 
-    /// Whether its data directory is an old copy and no other node has told it so yet.
+    /// Returns whether the data directory is an old copy and no other node has reported that to this node yet.
     boolean isOldCopy() {
         return isOldCopy;
     }

@@ -11,9 +11,9 @@ import io.murmur.machine.NodeId;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What one simulated node knows of the others from their heartbeats. The rules are those of
-/// [io.murmur.cluster.membership.MembershipMachine], without its timing. What it remembers of other data
-/// directories outlives the process.
+/// Tracks what one simulated node knows about the other nodes from their heartbeats. It follows the rules of
+/// [io.murmur.cluster.membership.MembershipMachine], but not its timing. The knowledge about other data directories
+/// survives a restart.
 final class SimPeers {
 
     private static final long UNREACHABLE_NANOS = 400 * World.MILLI;
@@ -24,7 +24,7 @@ final class SimPeers {
     /// @param remembers what the sender knows of the receiver's data directory
     record Heartbeat(OwnProgress dataDirectory, long hears, PeerProgress remembers) implements Message {}
 
-    /// What is known of another node.
+    /// The known state of another node.
     private static final class Known {
         private Peer peer;
         private @Nullable OwnProgress report;
@@ -39,14 +39,14 @@ final class SimPeers {
 
     private final World world;
     private final TreeMap<NodeId, Known> nodes = new TreeMap<>();
-    /// How many of them have answered this process.
+    /// The number of other nodes that have replied to this process.
     private int answered;
     private long sinceNanos;
     private long changes;
     private final TreeMap<NodeId, ClusterState.Member> members = new TreeMap<>();
     private ClusterState state;
 
-    /// @param state of the cluster, before this node has heard from any other
+    /// @param state the cluster state before this node has received any heartbeat
     SimPeers(World world, ClusterState state) {
         this.world = world;
         this.state = state;
@@ -56,7 +56,7 @@ final class SimPeers {
         return nodes.computeIfAbsent(node, Known::new);
     }
 
-    /// Puts another epoch in force.
+    /// Switches to another epoch.
     void follow(FormedCluster formed) {
         changes++;
         nodes.keySet().retainAll(formed.nodes());
@@ -66,7 +66,7 @@ final class SimPeers {
                 (int) nodes.values().stream().filter(known -> known.hasAnswered).count();
     }
 
-    /// Starts a new process, which has heard no other yet.
+    /// Starts a new process, which has not received any heartbeat yet.
     void begin() {
         nodes.forEach((node, known) -> {
             known.peer = new Peer(node, 0, 0);
@@ -81,7 +81,8 @@ final class SimPeers {
         return new Heartbeat(own, of(node).peer.boot(), memoryOf(node));
     }
 
-    /// The address of a node's process; one without a process if none was ever heard.
+    /// Returns the address of a node's process. The address names no process if no heartbeat has arrived from that
+    /// node.
     Peer peerOf(NodeId node) {
         Known known = nodes.get(node);
         return known == null ? new Peer(node, 0, 0) : known.peer;
@@ -116,20 +117,20 @@ final class SimPeers {
         of(node).heardNanos = world.nanos();
     }
 
-    /// Whether all `others` have sent this process a heartbeat.
+    /// Returns whether all `others` have sent this process a heartbeat.
     boolean haveAllAnswered(int others) {
         return answered == others;
     }
 
-    /// Whether the other nodes have had enough time to answer.
+    /// Returns whether the other nodes have had enough time to reply.
     boolean haveHadTime() {
         return world.nanos() - sinceNanos > UNREACHABLE_NANOS;
     }
 
-    /// The cluster state that this node knows now. It stays the same object until it changes, since each step of a
-    /// machine asks for it.
+    /// Returns the cluster state that this node currently knows. The same object is returned until the state
+    /// changes, because every step of a state machine requests it.
     ///
-    /// @param answers whether this node itself serves
+    /// @param answers whether this node itself serves requests
     ClusterState state(Peer self, boolean answers) {
         boolean isChanged = note(self, answers);
         for (Known known : nodes.values()) {
@@ -142,16 +143,17 @@ final class SimPeers {
         return state;
     }
 
-    /// How often the epoch or the state of a node has changed.
+    /// Returns how often the epoch or the state of a node has changed.
     long changes() {
         return changes;
     }
 
-    /// Whether this is news of the node.
+    /// Records the state of a node, and returns whether that state has changed.
     private boolean note(Peer peer, boolean isReachable) {
         long start = isReachable ? 1 : ClusterState.SILENT;
         ClusterState.Member old = members.get(peer.node());
-        // This runs for each node in each step, where creating and comparing a record took a fifth of a run's time.
+        // This runs for each node in each step. Creating and comparing a record here would take a fifth of a run's
+        // time.
         if (old != null
                 && old.incarnation() == peer.incarnation()
                 && old.start() == start

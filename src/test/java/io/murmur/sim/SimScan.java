@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Lists all keys of one partition through one node, page by page. After the faults it reads all pages; before,
-/// it stops at the first failure.
+/// Lists all keys of one partition through one node, page by page. After the faults it reads all pages. During the
+/// faults it stops at the first failure.
 final class SimScan {
 
     private static final long BREAK_NANOS = 5 * World.MILLI;
@@ -32,7 +32,7 @@ final class SimScan {
         this.isQuiet = isQuiet;
     }
 
-    /// Asks for the page from `fromHash` on, and then for all later pages.
+    /// Requests the page that starts at `fromHash`, and then all later pages.
     void page(long fromHash) {
         var asked = new ClientOperation.List(partition, fromHash, limit, 0);
         long began = cluster.world().nanos();
@@ -62,7 +62,7 @@ final class SimScan {
         }
     }
 
-    /// Asks again a little later when the node is overloaded.
+    /// Submits an operation, and retries a little later if the node is overloaded.
     static void patiently(
             World world, SimNode node, ClientOperation operation, long timeoutMillis, Consumer<Outcome> whenDone) {
         node.submit(operation, timeoutMillis, outcome -> {

@@ -18,13 +18,13 @@ import io.murmur.wire.FramedMessage;
 import io.murmur.wire.Timing;
 import java.util.List;
 
-/// The wire between nodes: each message is encoded to a frame and decoded again, and its bytes are part of the
-/// trace.
+/// Simulates the wire between nodes. Each message is encoded to a frame and decoded again, and its bytes become part
+/// of the trace.
 final class SimWire {
 
-    /// A message on arrival.
+    /// A message as it arrives.
     ///
-    /// @param waitsMillis how long the sender still waits for an answer
+    /// @param waitsMillis how much longer the sender waits for a reply
     record Arriving(Envelope envelope, int waitsMillis) {}
 
     private static final ClusterId CLUSTER = new ClusterId(0, 0x51);
@@ -36,7 +36,7 @@ final class SimWire {
         this.world = world;
     }
 
-    /// The bytes of an answer as it would be sent to another node.
+    /// Returns the bytes of a reply as it would be sent to another node.
     static byte[] bytesOf(Outcome outcome) {
         Peer noPeer = new Peer(new NodeId(0), 0, 0);
         FramedMessage framed = new FramedMessage(new PeerMessage.Forwarded(0, outcome), new Timing(0, 0, 0));

@@ -54,16 +54,16 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// One run: draws options, runs clients, causes faults, ends them, reads all keys at R=N, and checks the
-/// guarantees.
+/// One run of the leaderless simulation. It draws options, runs clients, injects faults, ends the faults, reads all
+/// keys with R=N, and checks the guarantees.
 public final class Simulation {
 
     /// The result of a run.
     ///
-    /// @param traceHash covers every byte that was sent
-    /// @param resultHash covers all answers to clients and what the replicas hold in the end
-    /// @param moves how many came to their joint stage
-    /// @param verdicts how many cases each checker judged
+    /// @param traceHash a hash of every byte that was sent
+    /// @param resultHash a hash of all replies to clients and of the final content of the replicas
+    /// @param moves the number of moves that reached their joint stage
+    /// @param verdicts the number of cases that each checker evaluated
     /// @param violations the broken guarantees; empty if there are none
     public record Result(
             long seed,
@@ -79,7 +79,7 @@ public final class Simulation {
             violations = List.copyOf(violations);
         }
 
-        /// The text that a failed run prints.
+        /// Returns the text that a failed run prints.
         public String report() {
             return "seed " + seed + " broke a promise\n  "
                     + violations.stream().distinct().limit(6).collect(Collectors.joining("\n  ")) + "\n  " + options
@@ -98,11 +98,12 @@ public final class Simulation {
     private static final int SCANS = 12;
     private static final long QUIET_NANOS = 30_000 * World.MILLI;
 
-    /// No client starts an operation later, so that the last one has ended and reached all replicas when nodes
-    /// are compared.
+    /// The latest time at which a client starts an operation. It lets the last operation end and reach all replicas
+    /// before the nodes are compared.
     static final long LAST_REQUEST_NANOS = FAULTS_NANOS + QUIET_NANOS / 2;
 
-    /// No purge starts later, so that none is under way when nodes are compared.
+    /// The latest time at which a purge starts. It ensures that no purge is in progress when the nodes are
+    /// compared.
     static final long LAST_PURGE_NANOS = FAULTS_NANOS + QUIET_NANOS - 3_000 * World.MILLI;
 
     private final long seed;
@@ -172,7 +173,7 @@ public final class Simulation {
         world.runUntil(FAULTS_NANOS + QUIET_NANOS + 8_000 * World.MILLI);
         judge();
         if (epochs != null) {
-            // This comes last, so that it changes neither the random draws nor the history that was just judged.
+            // This comes last, so that it changes neither the random draws nor the history that was just checked.
             new AvailabilityProbe(cluster, members()).run();
             new QuorumsAreServedAfterFaults().check(cluster.history());
         }
@@ -247,9 +248,9 @@ public final class Simulation {
         }
     }
 
-    /// While clients write, the node crashes, and the others do not learn which counters it skipped.
+    /// Crashes the node while clients write. The other nodes do not learn which counters it skipped.
     ///
-    /// @return when it loses its data directory
+    /// @return the time at which the node loses its data directory
     private long crashUnheard(SimNode node) {
         long crash = random.nextLong(HIDING_NANOS);
         world.after(crash, () -> {
@@ -282,7 +283,7 @@ public final class Simulation {
         });
     }
 
-    /// A random delay that ends before the faults do.
+    /// Returns a random delay that ends before the faults do.
     private long delayWithinFaults() {
         return random.nextLong(FAULTS_NANOS - world.nanos());
     }
@@ -310,7 +311,8 @@ public final class Simulation {
         }
     }
 
-    /// No client has read since the faults ended, so replicas that are equal now converged by themselves.
+    /// Records the content of the replicas. No client has read since the faults ended, so replicas that are equal
+    /// have converged without read repair.
     private void noteConvergence() {
         for (SimNode node : members()) {
             if (!node.disk().corrupt().isEmpty()) {
@@ -339,7 +341,7 @@ public final class Simulation {
         }
     }
 
-    /// Notes only replicas whose clock and rows are of the same moment.
+    /// Records what the replicas know. It includes only replicas whose clock and rows are from the same moment.
     private void noteKnowledge() {
         for (SimNode node : nodes) {
             if (node.isAlive() && !node.hasLostData() && !node.isOldCopy()) {
@@ -377,7 +379,8 @@ public final class Simulation {
                         lostEvents(replica.partition())));
     }
 
-    /// Events that were lost with a data directory: their writer has ended, and no disk holds anything of them.
+    /// Returns the events that were lost with a data directory: their writer has ended, and no disk holds any part
+    /// of them.
     private List<Dot> lostEvents(int partition) {
         return cluster.history().creationsIn(partition).stream()
                 .filter(creating -> members().stream()
@@ -388,7 +391,7 @@ public final class Simulation {
                 .toList();
     }
 
-    /// It may still run, and not know it.
+    /// Returns whether the node was declared lost. The node may still be running without knowing that.
     private boolean isDeclaredLost(SimNode node) {
         SimEpochs epochs = cluster.epochs();
         return epochs != null && epochs.latest().lostNodes().contains(node.id());
@@ -433,7 +436,7 @@ public final class Simulation {
                         node.id(), replica.partition(), replica.clock().copy(), fits));
     }
 
-    /// Reads every key at all replicas that may answer.
+    /// Reads every key at all replicas that may serve requests.
     private void readEverything() {
         for (int number = 0; number < options.keys(); number++) {
             Key key = Key.of("key" + number);
@@ -455,8 +458,8 @@ public final class Simulation {
         }
     }
 
-    /// Lists every partition through some node in small pages, and lets every replica that may answer count its
-    /// keys.
+    /// Lists every partition through some node in small pages. Every replica that may serve requests also counts
+    /// its keys.
     private void listAndCountAll() {
         for (int partition = 0; partition < options.partitions(); partition++) {
             SimNode lister = members().get(random.nextInt(members().size()));
@@ -508,7 +511,8 @@ public final class Simulation {
         checkers().forEach(checker -> checker.check(history));
     }
 
-    /// Where a power failure lost unsynced writes, acknowledged writes may be missing.
+    /// Returns the checkers that apply to this run. If a power failure lost unsynced writes, acknowledged writes
+    /// may be missing.
     private List<Checker> checkers() {
         List<Checker> checkers = new ArrayList<>(List.of(
                 new TreesFitRows(),
@@ -544,7 +548,7 @@ public final class Simulation {
                 new AcknowledgedWritesSurvive(options.readsMeetWrites()),
                 new RefusedMeansNotExecuted(options.readsMeetWrites()),
                 new QuorumsAreServed()));
-        // Until substitutes have handed all writes back, read and write quorums need not overlap.
+        // Until fallback nodes have handed all writes back, read and write quorums need not overlap.
         if (options.sloppy()) {
             return checkers;
         }
@@ -572,7 +576,7 @@ public final class Simulation {
         return checkers;
     }
 
-    /// Notes what every node holds in the end.
+    /// Records what every node holds at the end of the run.
     private void noteDisks() {
         for (SimNode node : nodes) {
             node.disk()

@@ -27,7 +27,7 @@ public final class Verdicts {
         return counts.getOrDefault(name, 0L);
     }
 
-    /// Returns one sentence for each counter that is below its minimum, ordered by name.
+    /// Returns one message for each counter that is below its minimum, ordered by name.
     public List<String> tooFew(Map<String, Long> minimums) {
         return minimums.entrySet().stream()
                 .filter(minimum -> get(minimum.getKey()) < minimum.getValue())

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 
-/// Virtual time: a queue of scheduled actions. Ties are broken by order of scheduling, so a run is a function
-/// of its seed. Everything that happens is folded into a trace hash.
+/// Simulates time with a queue of scheduled actions. Actions with the same time run in the order of scheduling, so a
+/// run depends only on its seed. Everything that happens is added to a trace hash.
 public final class World {
 
     private record Happening(long nanos, long tie, Runnable action) implements Comparable<Happening> {
@@ -16,7 +16,7 @@ public final class World {
         }
     }
 
-    /// Nanoseconds.
+    /// One millisecond, in nanoseconds.
     public static final long MILLI = 1_000_000;
 
     private final PriorityQueue<Happening> queue = new PriorityQueue<>();
@@ -31,17 +31,17 @@ public final class World {
         this.random = new SplittableRandom(seed);
     }
 
-    /// The wall clock time that a correct clock shows.
+    /// Returns the wall clock time that a correct clock shows.
     public long wallMillis() {
         return wallMillis(now);
     }
 
-    /// The wall clock time that a correct clock showed at `nanos` of virtual time.
+    /// Returns the wall clock time that a correct clock showed at `nanos` of virtual time.
     public static long wallMillis(long nanos) {
         return 1_700_000_000_000L + nanos / MILLI;
     }
 
-    /// A random stream of its own for one purpose, so that drawing more from it changes no other draws.
+    /// Returns a separate random stream for one purpose. Drawing more from that stream changes no other draws.
     public SplittableRandom stream() {
         return random.split();
     }
@@ -79,7 +79,7 @@ public final class World {
         trace = folded(trace, what);
     }
 
-    /// Folds an answer to a client, or what a node holds in the end, into the result hash and the trace hash.
+    /// Folds a reply to a client, or the final content of a node, into the result hash and the trace hash.
     void result(byte[] what) {
         trace(what);
         results = folded(results, what);
@@ -93,8 +93,8 @@ public final class World {
         return trace;
     }
 
-    /// Covers all answers with their times, and what the nodes hold in the end, but not the messages in
-    /// between.
+    /// Returns a hash of all replies with their times and of the final content of the nodes. It does not cover the
+    /// messages between nodes.
     long resultHash() {
         return results;
     }

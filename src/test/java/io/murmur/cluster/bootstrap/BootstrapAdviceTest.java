@@ -14,8 +14,9 @@ import io.murmur.machine.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Whenever nodes refuse to form a cluster or to join one, the sentence names a way out. Each test causes a refusal,
-/// reads the sentence, and goes the ways that it names. To empty a data directory is to start on a new one.
+/// Tests that the error message names a remedy whenever nodes refuse to form or join a cluster. Each test causes a
+/// refusal, checks the message, and applies the remedies that the message names. Emptying a data directory is
+/// simulated by starting on a new one.
 class BootstrapAdviceTest {
 
     private static final ClusterTerms TERMS = BootstrapHarness.terms("a", "b", "c");
@@ -34,7 +35,7 @@ class BootstrapAdviceTest {
         return assertAllBelong();
     }
 
-    /// The proposal of `a` has both votes, but `a` does not learn of them.
+    /// Lets both other nodes vote for the proposal of `a`, but does not deliver the votes to `a`.
     private void voteOnly() {
         cluster.deliverOnly(queued -> !(queued.message() instanceof BootstrapMessage.Answer answer)
                 || !(answer.phase() instanceof BootstrapPhase.Voted));
@@ -195,7 +196,8 @@ class BootstrapAdviceTest {
         assertEquals(formed, assertAllBelong());
     }
 
-    /// All nodes but one were lost, and that one is blank, too, and remembers the cluster.
+    /// All nodes but one were lost. The remaining node has a blank data directory too, but it remembers the
+    /// cluster.
     @Test
     void aClusterThatABlankNodeHasSeenIsStartedOrForgotten() {
         FormedCluster formed = formAll();

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// How nodes form a cluster, step by step. Node ids are the node names in hexadecimal.
+/// Tests step by step how nodes form a cluster. Node ids are the node names in hexadecimal.
 class BootstrapDeciderTest {
 
     private static final ClusterTerms TERMS = BootstrapHarness.terms("a", "b", "c");
@@ -312,7 +312,7 @@ class BootstrapDeciderTest {
         assertTrue(cluster.reasonsOf("b").contains("whose other members are [a, c]"), cluster.reasonsOf("b"));
     }
 
-    /// The node's vote was counted, but its configuration changed before it heard that the cluster was formed.
+    /// The node's vote was counted, but its configuration changed before it learned that the cluster was formed.
     @Test
     void joinsTheClusterItVotedForWithAChangedConfiguration() {
         cluster.deliverOnly(queued -> !queued.to().equals("c")

@@ -63,7 +63,7 @@ final class BootstrapHarness {
         startAt(name, name, dataDirectory, terms, record);
     }
 
-    /// Starts a process where the configurations have the node `address`, under a name that may be another one.
+    /// Starts a process at the configured address of the node `address`. The process may use a different name.
     void startAt(String address, String name, long dataDirectory, ClusterTerms terms, BootstrapRecord record) {
         Introduction self = new Introduction(name, new NodeId(dataDirectory), 7, random.nextLong());
         nodes.put(address, new Inhabitant(new QuestionSender(self, address), terms, record, random));
@@ -119,7 +119,7 @@ final class BootstrapHarness {
         }
     }
 
-    /// The messages delivered since the last call.
+    /// Returns the messages that were delivered since the last call.
     List<QueuedMessage> delivered() {
         List<QueuedMessage> list = List.copyOf(delivered);
         delivered.clear();
@@ -160,7 +160,7 @@ final class BootstrapHarness {
         return node;
     }
 
-    /// The current round of `name`, which its questions carry.
+    /// Returns the current round of `name`, which its requests carry.
     long roundOf(String name) {
         return node(name).state.answers().round();
     }
@@ -173,7 +173,7 @@ final class BootstrapHarness {
         return node(name).state.phase();
     }
 
-    /// The last status that `name` published.
+    /// Returns the last status that `name` published.
     BootstrapStatus statusOf(String name) {
         BootstrapStatus status = node(name).published;
         if (status == null) {
@@ -182,7 +182,7 @@ final class BootstrapHarness {
         return status;
     }
 
-    /// The reasons why `name` refuses to continue, as one text; empty if there are none.
+    /// Returns the reasons why `name` refuses to continue, as one text. The text is empty if there are none.
     String reasonsOf(String name) {
         return statusOf(name) instanceof BootstrapStatus.Refused(var reasons) ? String.join("\n", reasons) : "";
     }

@@ -29,7 +29,8 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// The first node of a cluster that has grown starts with an empty data directory and its old configuration.
+/// Tests the case in which the first node of a cluster that has grown starts with an empty data directory and its old
+/// configuration.
 final class FounderTest {
 
     private static final long WAIT_MILLIS = 5_000;
@@ -79,7 +80,8 @@ final class FounderTest {
             tell(new BootstrapCommand.Tick());
         }
 
-        /// The member n2 of `formed` calls, and answers if it is asked.
+        /// Simulates member n2 of `formed` contacting this node, and replying if this node sends a request
+        /// back.
         void isCalledBy(FormedCluster formed) {
             published.clear();
             tell(new BootstrapCommand.Called(formed.cluster(), "two:1"));

@@ -34,7 +34,7 @@ public final class Reports {
         return random.nextLong(Long.MAX_VALUE) >>> random.nextInt(63);
     }
 
-    /// One of few versions, so that equal and adjacent ones are common.
+    /// Returns one of only a few versions, so that equal and adjacent versions are common.
     public static Version version(Random random) {
         return new Version(1 + random.nextInt(2), random.nextInt(3) - 1, random.nextInt(3));
     }

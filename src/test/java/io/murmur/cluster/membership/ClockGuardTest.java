@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-/// When a node believes that its own clock is wrong.
+/// Tests when a node concludes that its own clock is wrong.
 class ClockGuardTest {
 
     private static final String[] OTHERS = {"b", "c", "d", "e"};
@@ -89,8 +89,8 @@ class ClockGuardTest {
         assertEquals(0, right.view().clock().leadMillis());
     }
 
-    /// Network delay makes the sender's clock look behind. The smallest lead of the last heartbeats is the
-    /// right one.
+    /// Network delay makes the sender's clock appear to be behind. The smallest lead among the recent heartbeats is
+    /// the correct one.
     @Test
     void doesNotMistakeNetworkDelayForALead() {
         Member a = Member.started("a", 3);

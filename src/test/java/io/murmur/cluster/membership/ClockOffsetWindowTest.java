@@ -7,14 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.machine.Now;
 import org.junit.jupiter.api.Test;
 
-/// The smallest lead over a peer's clock in the last two seconds.
+/// Tests the window that tracks the smallest lead over a peer's clock in the last two seconds.
 class ClockOffsetWindowTest {
 
     private static final long WALL = 1_700_000_000_000L;
 
     private final ClockOffsetWindow window = new ClockOffsetWindow(2_000);
 
-    /// The time `millis` after a fixed moment, on two clocks that agree.
+    /// Returns the time `millis` after a fixed moment, on two clocks that agree.
     private static Now at(long millis) {
         return new Now((millis - 9_000) * 1_000_000, WALL + millis);
     }
@@ -40,7 +40,7 @@ class ClockOffsetWindowTest {
         assertFalse(window.isKnown(at(3_000)));
     }
 
-    /// After a network partition the first messages may be as old as the partition was long.
+    /// After a network partition, the first messages may have been delayed for the whole duration of the partition.
     @Test
     void ignoresTheFirstSamplesAfterASilence() {
         window.sample(WALL, at(0));

@@ -16,7 +16,7 @@ import io.murmur.machine.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// To whom a node sends heartbeats, when, and with what content.
+/// Tests to which nodes a member sends heartbeats, when it sends them, and what they contain.
 class GreetingTest {
 
     private static List<NodeId> receivers(Member member) {

@@ -15,7 +15,7 @@ import io.murmur.machine.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Which processes a node accepts as peers, and how it reports the others.
+/// Tests which processes a node accepts as peers, and how it reports the rejected ones.
 class IdentityTest {
 
     private static final Contact HEARS = new Contact(true, false, Member.BOOT, PeerProgress.NOTHING);

@@ -38,7 +38,7 @@ final class Member {
     private final List<Sent> sent = new ArrayList<>();
     private final List<MembershipNotice> notices = new ArrayList<>();
     private final TreeMap<Long, MembershipView> views = new TreeMap<>();
-    // Far from zero and negative at first, which a monotonic clock may be.
+    // The clock starts negative and far from zero, which is valid for a monotonic clock.
     private long nanos = -3_000_000_000L;
     private boolean mayBeAlone;
     private long wallMillis = 1_700_000_000_000L;
@@ -58,7 +58,7 @@ final class Member {
                 self, formed, serversOf(name), PeerProgressTable.NONE, MembershipLimits.DEFAULT, safeguards);
     }
 
-    /// A member that has started. Its first outputs are dropped.
+    /// Returns a member that has started. Its first outputs are dropped.
     static Member started(String name, int members) {
         Member member = new Member(name, members);
         member.tell(new MembershipInput.Started(DATA_DIRECTORY));
@@ -82,7 +82,7 @@ final class Member {
         return new Heartbeat(CLUSTER, from, 1, serversOf(from.name()), DATA_DIRECTORY, contact);
     }
 
-    /// A heartbeat of a peer that hears this member and is not in the Pekko cluster.
+    /// Returns a heartbeat of a peer that receives this member's heartbeats and is not in the Pekko cluster.
     static Heartbeat heartbeat(String name, long boot) {
         return heartbeat(peer(name, boot), new Contact(false, false, BOOT, PeerProgress.NOTHING));
     }
@@ -114,17 +114,17 @@ final class Member {
         }
     }
 
-    /// A heartbeat arrives without delay, from a clock that agrees.
+    /// Delivers a heartbeat without delay, from a peer whose clock agrees with this node's.
     void hear(Heartbeat heartbeat) {
         tell(new MembershipInput.HeartbeatHeard(heartbeat, wallMillis));
     }
 
-    /// A heartbeat arrives without delay, from a clock that is `aheadMillis` ahead of this node's.
+    /// Delivers a heartbeat without delay, from a peer whose clock is `aheadMillis` ahead of this node's.
     void hear(Heartbeat heartbeat, long aheadMillis) {
         tell(new MembershipInput.HeartbeatHeard(heartbeat, wallMillis + aheadMillis));
     }
 
-    /// An operator allows it to decide without any other member.
+    /// Simulates an operator who allows this member to decide without any other member.
     void allowToBeAlone() {
         mayBeAlone = true;
     }
@@ -153,14 +153,14 @@ final class Member {
         notices.clear();
     }
 
-    /// What was sent since the last call.
+    /// Returns the heartbeats that were sent since the last call.
     List<Sent> sent() {
         List<Sent> list = List.copyOf(sent);
         sent.clear();
         return list;
     }
 
-    /// What was published since the last call, of one kind.
+    /// Returns the notices of one kind that were published since the last call.
     <N extends MembershipNotice> List<N> notices(Class<N> kind) {
         List<N> list = notices.stream().filter(kind::isInstance).map(kind::cast).toList();
         notices.removeIf(kind::isInstance);

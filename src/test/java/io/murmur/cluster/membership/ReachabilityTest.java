@@ -11,7 +11,7 @@ import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// When a member counts as reachable.
+/// Tests when a member counts as reachable.
 class ReachabilityTest {
 
     private static Member knowing(String... others) {
@@ -97,7 +97,8 @@ class ReachabilityTest {
         assertNull(a.viewOf("b").peer());
     }
 
-    /// Messages to the other member are lost, so it is heard but does not hear this node.
+    /// Messages to the other member are lost. This node receives that member's heartbeats, but not the other way
+    /// round.
     @Test
     void losesAMemberThatDoesNotHearThisNode() {
         Member a = knowing("b");
@@ -114,7 +115,7 @@ class ReachabilityTest {
         assertTrue(a.sees("b"));
     }
 
-    /// A heartbeat sent before this node restarted says that its previous process is heard.
+    /// A heartbeat that was sent before this node restarted confirms only this node's previous process.
     @Test
     void ignoresHeartbeatsAddressedToItsPreviousProcess() {
         Member a = Member.started("a", 3);
@@ -164,8 +165,8 @@ class ReachabilityTest {
         assertFalse(a.sees("b"));
     }
 
-    /// The others missed this node's heartbeats during its pause and say so. This node must not refuse its
-    /// clients because of that.
+    /// The other members missed this node's heartbeats during its pause, and they report that. This node must not
+    /// refuse its clients because of those reports.
     @Test
     void doesNotMistakeItsOwnPauseForANetworkPartition() {
         Member a = knowing("b");

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Whenever a member refuses to talk to a process, the sentence names a way out. Each test goes there, and the member
-/// hears that node again.
+/// Tests that the error message names a remedy whenever a member rejects a process. Each test applies the remedy and
+/// checks that the member accepts the node's heartbeats again.
 class RefusedMemberAdviceTest {
 
     private static final Contact HEARS = new Contact(false, false, Member.BOOT, PeerProgress.NOTHING);
@@ -39,7 +39,7 @@ class RefusedMemberAdviceTest {
         assertTrue(said.stream().anyMatch(sentence -> sentence.contains(advice)), () -> advice + " is not in " + said);
     }
 
-    /// Heartbeats arrive from these processes of b, in turn, for three seconds.
+    /// Delivers heartbeats from these processes of node b, in turn, for three seconds.
     private void hearForAWhile(long... boots) {
         for (int i = 0; i < 12; i++) {
             for (long boot : boots) {

@@ -9,8 +9,8 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import org.junit.jupiter.api.Test;
 
-/// A started node answers and acknowledges only when others had a chance to object, and one of them has confirmed that
-/// it is the only process of its node.
+/// Tests the confirmed start. A started node serves requests and acknowledges writes only after the other members
+/// have had a chance to object, and after one of them has confirmed that this is the node's only process.
 class StartConfirmationTest {
 
     private static final long UNREACHABLE_MILLIS = MembershipLimits.DEFAULT.unreachableMillis();
@@ -57,7 +57,8 @@ class StartConfirmationTest {
         assertTrue(answers(withoutSafeguard));
     }
 
-    /// The others hear the original, and say so to whoever is at its address.
+    /// The other members receive the original's heartbeats, and they report that to any process at the original's
+    /// address.
     @Test
     void isNotConfirmedByThoseWhoHearTheOriginal() {
         Member a = Member.started("a", 3);

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-/// The time by which values expire, and the time from which lifetimes are counted.
+/// Tests the time that decides whether values have expired, and the time from which lifetimes are counted.
 class TimeOfDayTest {
 
     private static final String[] OTHERS = {"b", "c", "d", "e"};
@@ -73,7 +73,7 @@ class TimeOfDayTest {
         assertTime(-150, 0, afterHeartbeats(-150, -150));
     }
 
-    /// The time must be right before the node answers its first request.
+    /// The time must be correct before the node serves its first request.
     @Test
     void isRightAfterTheFirstHeartbeats() {
         Member a = Member.started("a", 3);

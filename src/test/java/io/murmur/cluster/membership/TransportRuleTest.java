@@ -7,7 +7,7 @@ import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Which member may form the Pekko cluster, and when.
+/// Tests which member may form the Pekko cluster, and when.
 class TransportRuleTest {
 
     private static final Contact OUTSIDE = new Contact(false, false, Member.BOOT, PeerProgress.NOTHING);

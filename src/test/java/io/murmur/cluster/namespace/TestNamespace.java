@@ -1,24 +1,24 @@
 package io.murmur.cluster.namespace;
 
-/// Namespaces for tests. They show all siblings, sync writes to disk, repair before a read is answered, and use
-/// a strict quorum unless `sloppy` is set.
+/// Creates namespaces for tests. They show all siblings, sync writes to disk, repair before a read replies, and use a
+/// strict quorum unless `sloppy` is set.
 public final class TestNamespace {
 
     private TestNamespace() {}
 
-    /// Its writes are sent to all replicas.
+    /// Returns a namespace whose writes are sent to all replicas.
     public static Namespace active(String name, int writeQuorum, int readQuorum) {
         return active(name, writeQuorum, readQuorum, false);
     }
 
-    /// Its writes are sent to all replicas.
+    /// Returns a namespace whose writes are sent to all replicas.
     ///
     /// @param sloppy whether other nodes may accept writes for unreachable replicas
     public static Namespace active(String name, int writeQuorum, int readQuorum, boolean sloppy) {
         return of(name, writeQuorum, readQuorum, ReplicationProtocol.ACTIVE, sloppy);
     }
 
-    /// Its writes are fetched by the other replicas.
+    /// Returns a namespace whose writes are fetched by the other replicas.
     public static Namespace passive(String name, int readQuorum) {
         return of(name, 1, readQuorum, ReplicationProtocol.PASSIVE, false);
     }

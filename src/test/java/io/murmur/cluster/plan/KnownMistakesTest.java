@@ -12,12 +12,13 @@ import io.murmur.machine.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Mistakes that other systems have made in changes of membership, played through orders and steps.
+/// Checks that Murmur avoids bugs that other systems have had in membership changes. Each scenario runs through
+/// [Orders] and [Steps].
 final class KnownMistakesTest {
 
     private final PlannedCluster cluster = new PlannedCluster(3, 3, 64);
 
-    /// riak_core #908: the planner kept zones apart in its tests, but not on the way that a real join takes.
+    /// In riak_core #908, the planner kept zones apart in its tests, but not on the code path of a real join.
     @Test
     void riakCore908AJoinKeepsZonesApartAsThePlannerDoes() {
         List<String> zones = List.of("east", "south", "west");
@@ -42,8 +43,8 @@ final class KnownMistakesTest {
         return cluster.member(String.valueOf(cluster.formed().nameOf(node))).zone();
     }
 
-    /// CASSANDRA-21582: a plan names addresses, and goes wrong when they change under it. Here another node even takes
-    /// over the old address of the one that joins.
+    /// In CASSANDRA-21582, a plan refers to addresses and fails when they change while it runs. In this test,
+    /// another node even takes over the old address of the joining node.
     @Test
     void cassandra21582APlanFollowsNodesAndNotAddresses() {
         cluster.admit("n4");

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-/// Each change that an operator or a new node can ask for, and each refusal.
+/// Tests each change that an operator or a new node can request, and each refusal.
 final class OrdersTest {
 
     private final PlannedCluster cluster = new PlannedCluster(4, 3, 16);
@@ -353,7 +353,8 @@ final class OrdersTest {
                 cluster.formed().stewards().nodes());
     }
 
-    /// The rules in force are not what an operator wants to hear of while a plan or a draft replaces them.
+    /// While a plan or a draft is replacing the current rules, the error message must name that plan or draft
+    /// instead of referring to the current rules.
     @Test
     void namesThePlanOrDraftThatStandsInTheWay() {
         PlannedCluster three = new PlannedCluster(3, 3, 4);

@@ -25,8 +25,8 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
-/// A cluster in which each proposal is decided at once, and nodes have always done their part. Each new epoch is
-/// checked against the one before.
+/// A test cluster in which each proposal is decided at once and the nodes have always finished their work. Each new
+/// epoch is checked against the previous one.
 public final class PlannedCluster {
 
     static final String SETTINGS = "default{protocol=active}";
@@ -35,7 +35,7 @@ public final class PlannedCluster {
     /// The names of the members that cannot be reached.
     final Set<String> down = new TreeSet<>();
 
-    /// What a search for the keys of a new namespace finds.
+    /// The result of a search for existing keys of a new namespace.
     Steps.Prefix prefix = Steps.Prefix.FREE;
 
     private final Map<String, String> addresses = new TreeMap<>();
@@ -53,7 +53,7 @@ public final class PlannedCluster {
         epochs.add(FormedCluster.first(new ClusterId(0, 0x77), terms, members));
     }
 
-    /// The epochs of a short history that has every part of their format.
+    /// Returns the epochs of a short history that uses every part of the epoch format.
     public static List<FormedCluster> history() {
         PlannedCluster cluster = new PlannedCluster(4, 3, 4);
         cluster.admit("n5");
@@ -88,7 +88,7 @@ public final class PlannedCluster {
         return formed().members().stream().map(Member::name).toList();
     }
 
-    /// Of how many partitions a member is a replica.
+    /// Returns the number of partitions of which a member is a replica.
     int held(String name) {
         return map().partitionsOf(member(name).node()).size();
     }
@@ -104,7 +104,7 @@ public final class PlannedCluster {
         decide(order.apply(formed(), viewpoint()));
     }
 
-    /// A node with an empty data directory and a token.
+    /// Returns an applicant with an empty data directory and a token.
     Orders.Applicant applicant(String name, boolean atOnce) {
         return new Orders.Applicant(name, new NodeId(++ids), addressOf(name), true, atOnce);
     }
@@ -135,7 +135,7 @@ public final class PlannedCluster {
                 new FormedCluster.Rules(rules.replicas(), rules.settings() + " " + name + "{protocol=raft}"));
     }
 
-    /// Gives the namespace `default` a leader.
+    /// Returns a change that switches the namespace `default` to a protocol with a leader.
     Change defaultWithLeader() {
         return new Change(
                 Kind.NAMESPACE,
@@ -158,7 +158,8 @@ public final class PlannedCluster {
         settle();
     }
 
-    /// Lets a member that has done its part propose an epoch, and tells whether it had one.
+    /// Lets a member that has finished its work propose an epoch. Returns whether the member had an epoch to
+    /// propose.
     boolean step(String name) {
         Map<Integer, Long> all = new TreeMap<>();
         for (int partition = 0; partition < map().partitions().count(); partition++) {
@@ -181,7 +182,7 @@ public final class PlannedCluster {
         return next != null;
     }
 
-    /// Goes on until no member in reach has anything to propose.
+    /// Takes steps until no reachable member has anything to propose.
     void settle() {
         boolean hasChanged = true;
         for (int round = 0; hasChanged; round++) {
@@ -209,7 +210,8 @@ public final class PlannedCluster {
         epochs.add(next);
     }
 
-    /// The list that counts changes only out of the joint stage, and each stage has an epoch of its own.
+    /// Checks that the list of voting replicas changes only at the end of the joint stage, and that each stage has
+    /// its own epoch.
     private static void assertFollows(ReplicaSet before, ReplicaSet after, long epoch) {
         Supplier<String> both = () -> before + " became " + after;
         Set<NodeId> nodes = new TreeSet<>(after.nodes());

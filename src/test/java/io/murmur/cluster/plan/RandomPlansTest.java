@@ -17,8 +17,8 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/// Random orders with a few steps between them, so that plans overlap, are aborted, and lose nodes half way.
-/// [PlannedCluster] checks each epoch. `-Dmurmur.seeds` makes more.
+/// Gives random operator commands with a few steps between them, so that plans overlap, are aborted, and lose nodes
+/// halfway. [PlannedCluster] checks each epoch. Use `-Dmurmur.seeds` to run more seeds.
 final class RandomPlansTest {
 
     private static final int SEEDS = Integer.getInteger("murmur.seeds", 100);
@@ -111,7 +111,8 @@ final class RandomPlansTest {
                             cluster.formed().rules().replicas(), set.nodes().size()));
         }
 
-        /// An aborted plan may have left places of lost nodes, and too few nodes to take them.
+        /// Balances the cluster. An aborted plan may have left replicas assigned to lost nodes, and too few
+        /// nodes to take them over.
         private void balance() {
             List<Change> changes = new ArrayList<>(List.of(new Change(Kind.BALANCE, "", "")));
             for (int i = 0; i < 2; i++) {

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// What nodes propose by themselves, and what they wait for.
+/// Tests which epochs the nodes propose on their own, and what they wait for.
 final class StepsTest {
 
     private static final Moves.Done NOTHING = new Moves.Done(Map.of(), Map.of());
@@ -113,10 +113,10 @@ final class StepsTest {
                 SettingsText.namesIn(cluster.formed().rules().settings()));
     }
 
-    /// The search asks replicas only, so it would miss a key that a substitute keeps for them.
+    /// The search asks only replicas, so it would miss a key that a fallback node holds for them.
     @Test
     void searchesForKeysOnlyWhenNoNodeKeepsSomeForOthers() {
-        // The first plan of a cluster reorders its lists, which would be a step as well.
+        // The first plan of a cluster reorders its replica lists, which would also count as a step.
         cluster.carryOut(new Planning.Change(Planning.Kind.BALANCE, "", ""));
         long before = cluster.formed().epoch();
         cluster.commit(cluster.namespace("r"));

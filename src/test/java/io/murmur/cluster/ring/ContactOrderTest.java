@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/// Which node clients are told to ask for which slots. There are few ranges and equal shares, and little
-/// changes when a node becomes unreachable.
+/// Tests which node clients are told to contact for which slots. There must be few ranges and equal shares, and
+/// little may change when a node becomes unreachable.
 class ContactOrderTest {
 
     private static final Partitions Q = new Partitions(256);
@@ -27,8 +27,8 @@ class ContactOrderTest {
         return Planner.first(members, Q, replicas);
     }
 
-    /// The node that clients are told to ask for each partition while the nodes in `unreachable` cannot be
-    /// reached.
+    /// Returns the node that clients are told to contact for each partition, while the nodes in `unreachable` are
+    /// down.
     private static List<NodeId> firsts(List<List<NodeId>> order, List<NodeId> unreachable) {
         return order.stream()
                 .map(contacts -> contacts.stream()
@@ -52,7 +52,8 @@ class ContactOrderTest {
         return Collections.max(counts.values());
     }
 
-    /// The fewest ranges that the map allows if shares may be unequal: each range is as long as possible.
+    /// Returns the fewest ranges that the map allows if shares may be unequal, so that each range is as long as
+    /// possible.
     private static int rangesAtLeast(PartitionMap partitionMap) {
         int ranges = 0;
         TreeSet<NodeId> common = new TreeSet<>();

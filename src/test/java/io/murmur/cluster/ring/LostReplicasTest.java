@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/// Moves of a partition some of whose replicas are lost.
+/// Tests the moves of a partition that has lost some of its replicas.
 final class LostReplicasTest {
 
     @Test

@@ -16,7 +16,7 @@ import java.util.Random;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
-/// The binary form of a map in which replicas move, which must never change.
+/// Tests the binary format of a partition map with moving replicas. The format must never change.
 final class MapFormatTest {
 
     private static final NodeId A = new NodeId(0xA1);
@@ -61,7 +61,7 @@ final class MapFormatTest {
         assertEquals(1, TestCluster.map(5, List.of(A, B), List.of(C, A)).encode()[0]);
     }
 
-    /// The checksum fits, so that the changed bytes reach the reader.
+    /// The checksum is valid, so that the changed bytes reach the decoder.
     @Test
     void refusesChangedBytesOrReadsAMapThatCanBeUsed() {
         byte[] body = HexFormat.of().parseHex(BODY);

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// The stages of a move, and who takes each step.
+/// Tests the stages of a move, and which node takes each step.
 final class MovesTest {
 
     private static final NodeId A = new NodeId(1);
@@ -39,7 +39,7 @@ final class MovesTest {
         return new Moves.Done(Map.of(0, epoch), Map.of(0, epoch));
     }
 
-    /// The step of a node that has done its part.
+    /// Returns the step that a node takes after it has finished its work.
     private static ReplicaSet step(ReplicaSet set, List<NodeId> target, NodeId self, NodeId... lost) {
         return moves(set, target, lost).stepsOf(self, doneIn(set.epoch()), true).getFirst();
     }

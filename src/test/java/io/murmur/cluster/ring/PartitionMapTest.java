@@ -73,8 +73,8 @@ class PartitionMapTest {
         }
     }
 
-    /// Random changes with a valid checksum, as a faulty writer would make them, are refused or still give a
-    /// map.
+    /// Makes random changes with a valid checksum, as a faulty writer would. Each result must be refused or decode
+    /// to a map.
     @Test
     void refusesInvalidMapsWithAValidChecksum() {
         byte[] encoded =

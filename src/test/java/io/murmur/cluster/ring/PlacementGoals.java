@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Judges a partition map without the code of the planner. Shares are worked out in another way: all grow by their
-/// weights, and stop when node or zone is full.
+/// Checks a partition map without using the planner's code. It computes the shares by a different method: all shares
+/// grow in proportion to their weights, and a share stops growing when its node or zone is full.
 final class PlacementGoals {
     private static final double ERROR = 1e-6;
 
@@ -84,12 +84,13 @@ final class PlacementGoals {
                         nodes.stream().filter(other -> isInZoneOf(node, other)).count() <= perZoneMax);
     }
 
-    /// A replica of a partition goes from one node to another, for so many more copies.
+    /// A move of one replica from one node to another. `copies` is the number of additional copies that the move
+    /// costs.
     private record Change(int from, int to, int copies) {}
 
-    /// Whether no map that meets the goals copies less than `next`, which meets them. Any other such map differs from
-    /// it by cycles of changes, so it is enough that no cycle saves copies (Klein's condition for a flow of least
-    /// cost).
+    /// Returns whether no map that meets the goals needs fewer copies than `next`, which must meet them. Any other
+    /// such map differs from `next` by cycles of changes. It is therefore enough that no cycle saves copies
+    /// (Klein's condition for a minimum-cost flow).
     boolean isLeast(PartitionMap old, PartitionMap next) {
         List<NodeId> nodes = List.copyOf(zones.keySet());
         int spare = nodes.size();
@@ -98,7 +99,7 @@ final class PlacementGoals {
             double more = shares.getOrDefault(nodes.get(place), 0.0)
                     - next.partitionsOf(nodes.get(place)).size();
             if (Math.abs(more) > ERROR) {
-                // It may have one more, or one less.
+                // The node may hold one replica more or one fewer.
                 changes.add(more > 0 ? new Change(place, spare, 0) : new Change(spare, place, 0));
             }
         }
@@ -123,7 +124,8 @@ final class PlacementGoals {
         }
     }
 
-    /// Bellman and Ford's search still finds a cheaper way after as many rounds as there are places.
+    /// Returns whether some cycle of changes saves copies. That is the case if the Bellman-Ford search still finds
+    /// a cheaper path after as many rounds as the graph has vertices.
     private static boolean hasCycleThatSaves(List<Change> changes, int places) {
         int[] cheapest = new int[places];
         boolean isCheaper = true;

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Plans after random histories of joins, leaves, and changes of weights, zones and N. `-Dmurmur.seeds` makes more.
+/// Tests replica placement after random histories of joins, leaves, and changes of weights, zones and N. Use
+/// `-Dmurmur.seeds` to run more seeds.
 @Execution(ExecutionMode.CONCURRENT)
 class PlacementTest {
 
@@ -79,7 +80,7 @@ class PlacementTest {
         }
     }
 
-    /// What a node gains or loses has to be copied. Nothing else is.
+    /// Only the replicas that a node gains or loses may be copied.
     @Test
     void copiesTheShareOfWhoJoinsOrLeaves() {
         List<Member> members = equal(3, 0);
@@ -97,7 +98,8 @@ class PlacementTest {
         }
     }
 
-    /// Tries all maps of four partitions with two replicas. That also checks how larger maps are judged.
+    /// Tries all maps of four partitions with two replicas. This also validates the check that is used for larger
+    /// maps.
     @Test
     void noOtherMapCopiesLess() {
         for (int seed = 0; seed < SEEDS; seed++) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// Balance and determinism of the first map.
+/// Tests that the first partition map is balanced and deterministic.
 class PlannerTest {
 
     private static final Partitions Q = new Partitions(256);

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/// Prints how long the planner takes for a large cluster: `load-tests/run planner-time`. The first plan is that of a
-/// JVM which has compiled nothing yet, as in a node.
+/// Prints how long the planner takes for a large cluster. Run it with `load-tests/run planner-time`. The first plan
+/// runs on a cold JVM, as it does in a node.
 public final class PlannerTime {
 
     private static final int PARTITIONS = 4_096;
@@ -15,7 +15,7 @@ public final class PlannerTime {
 
     private PlannerTime() {}
 
-    /// Ends with exit code 1 if a plan takes a second or more.
+    /// Exits with code 1 if a plan takes a second or more.
     public static void main(String[] arguments) {
         List<NodeId> first = IntStream.rangeClosed(1, 50).mapToObj(NodeId::new).toList();
         PartitionMap map = Planner.first(first, new Partitions(PARTITIONS), REPLICAS);

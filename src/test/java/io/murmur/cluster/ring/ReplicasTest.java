@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// Who has a replica of a log in each stage of a move, and who is a majority.
+/// Tests which nodes have a replica of a log in each stage of a move, and which sets of nodes form a majority.
 final class ReplicasTest {
 
     private static final NodeId A = new NodeId(1);
@@ -25,7 +25,7 @@ final class ReplicasTest {
         return Replicas.of(new PartitionMap.ReplicaSet(7, whole, new Move(stage, 5, joining, leaving)), whole);
     }
 
-    /// The majorities among A, B, C and D from which no node can be left out.
+    /// Returns the minimal majorities among A, B, C and D.
     private static String smallestMajorities(Replicas replicas) {
         List<Integer> found = new ArrayList<>();
         for (int bits = 0; bits < 16; bits++) {

@@ -6,17 +6,17 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The state of a cluster as one node knows it in a test.
+/// Creates partition maps and cluster states for tests, as one node would know them.
 public final class TestCluster {
 
-    /// The incarnation of each node. Actors of earlier incarnations write no more.
+    /// The incarnation of every node. The writers of earlier incarnations create no further events.
     public static final long INCARNATION = 2;
 
     private TestCluster() {}
 
-    /// A partition map with one partition for each list of replicas.
+    /// Returns a partition map with one partition for each list of replicas.
     ///
-    /// @param epoch of the first partition; each further one has the next epoch
+    /// @param epoch the epoch of the first partition. Each further partition has the next epoch.
     @SafeVarargs
     public static PartitionMap map(long epoch, List<NodeId>... replicas) {
         List<PartitionMap.ReplicaSet> replicaSets = Stream.iterate(0, partition -> partition + 1)
@@ -26,7 +26,7 @@ public final class TestCluster {
         return new PartitionMap(epoch + replicas.length - 1, new Partitions(replicas.length), replicaSets);
     }
 
-    /// A state that knows all nodes, of which some are reachable.
+    /// Returns a state that knows all nodes. `isReachable` says which of them are reachable.
     public static ClusterState of(NodeId self, PartitionMap map, Predicate<NodeId> isReachable) {
         TreeMap<NodeId, ClusterState.Member> members = new TreeMap<>();
         for (NodeId node : map.nodes()) {

@@ -27,7 +27,7 @@ class PollTest {
 
     private record Question() implements Message {}
 
-    /// Runs the commands of the transcript on a poll and returns what it does.
+    /// Runs the commands of the transcript on a poll and returns the poll's outputs.
     private static final class Stage {
         private final RecordedOutputs<Void> out = new RecordedOutputs<>();
         private Poll poll = new Poll(List.of(), 0, Patience.steady(0, 0));
@@ -86,9 +86,9 @@ class PollTest {
         assertEquals(Files.readString(TRANSCRIPT), String.join("\n", actual) + "\n");
     }
 
-    /// Answers are lost, repeated and late at random. A poll has enough exactly when the needed number of
-    /// different nodes has agreed. It ends at the latest after its last attempt, and it does not ask nodes
-    /// again that have agreed.
+    /// Replies are randomly lost, duplicated and delayed. A poll must succeed exactly when the required number of
+    /// different nodes has agreed. It must end after its last attempt at the latest, and it must not resend
+    /// requests to nodes that have agreed.
     @Test
     void countsEachNodeOnceAndEnds() {
         for (long seed = 0; seed < RUNS; seed++) {

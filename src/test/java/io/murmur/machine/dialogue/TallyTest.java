@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/// Counts distinct nodes. There may be more of them than a partition has replicas.
+/// Tests the counting of distinct nodes. There may be more nodes than a partition has replicas.
 class TallyTest {
 
     private final List<NodeId> nodes =

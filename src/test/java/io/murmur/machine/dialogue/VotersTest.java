@@ -7,7 +7,7 @@ import io.murmur.machine.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Quorums of one list of replicas, and of two.
+/// Tests quorums over one list of replicas, and over the two lists of a move.
 final class VotersTest {
 
     private static final NodeId A = new NodeId(1);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/// The latency breakdown of an operation at coordinator A. The tests give all times, in nanoseconds.
+/// Tests the latency breakdown of an operation at coordinator A. All times are given explicitly, in nanoseconds.
 final class OperationTraceTest {
 
     private static final NodeId A = new NodeId(0xA);
@@ -160,7 +160,7 @@ final class OperationTraceTest {
         forwarded.ask(B, 1, true);
         List<Span> forwardedSpans =
                 List.of(at(Stage.COORDINATOR_QUEUE, B, 5), at(Stage.LINK, C, 40), at(Stage.REPLICA, C, 15));
-        // B worked for 3 ns more until its answer left.
+        // B worked for 3 ns more before it sent its reply.
         forwarded.step(turn(100, 100), B, 1, new ServiceTime(100, 5, 18), forwardedSpans);
         forwarded.conclude();
         assertEquals(
@@ -214,7 +214,7 @@ final class OperationTraceTest {
         }
     }
 
-    /// A trace of requests, answers and passing time in random order.
+    /// Returns a trace with requests, replies and delays in random order.
     private static OperationTrace randomTrace(SplittableRandom random) {
         List<NodeId> nodes = List.of(A, B, C);
         long now = random.nextLong(-1_000, 1_000);

@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The receiver by inputs and outputs.
+/// Tests the receiver of large messages through its inputs and outputs.
 class ChunkReceiverTest {
 
     private static final long BOOT = 0xB;
@@ -42,7 +42,7 @@ class ChunkReceiverTest {
         return said();
     }
 
-    /// What the receiver has sent since the last call.
+    /// Returns the messages that the receiver has sent since the last call.
     private List<ChunkMessage> said() {
         List<ChunkMessage> sent = new ArrayList<>();
         for (Output<TransferResult> output : out.drain()) {
@@ -99,7 +99,7 @@ class ChunkReceiverTest {
         return List.of(new Stopped(id(number), reason));
     }
 
-    /// Memory reserved for messages.
+    /// Returns the memory that is reserved for messages.
     private long held() {
         return receiver.transfers().stream()
                 .filter(Incoming::isAdmitted)

@@ -26,7 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The sender by inputs and outputs.
+/// Tests the sender of large messages through its inputs and outputs.
 class ChunkSenderTest {
 
     private static final long BOOT = 0xA;
@@ -54,7 +54,7 @@ class ChunkSenderTest {
         return said();
     }
 
-    /// What the sender has sent since the last call.
+    /// Returns the messages that the sender has sent since the last call.
     private List<ChunkMessage> said() {
         List<ChunkMessage> sent = new ArrayList<>();
         for (Output<TransferResult> output : out.drain()) {
@@ -96,7 +96,7 @@ class ChunkSenderTest {
         return said();
     }
 
-    /// `number:index` of each piece among `messages`.
+    /// Returns `number:index` for each piece among `messages`.
     private static String pieces(List<ChunkMessage> messages) {
         List<String> pieces = new ArrayList<>();
         for (ChunkMessage message : messages) {

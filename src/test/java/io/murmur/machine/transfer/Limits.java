@@ -4,7 +4,7 @@ import io.murmur.machine.transfer.TransferLimits.Credit;
 import io.murmur.machine.transfer.TransferLimits.Room;
 import io.murmur.machine.transfer.TransferLimits.Timeouts;
 
-/// Small limits for tests, changed one at a time.
+/// Small transfer limits for tests. Each method changes one limit.
 record Limits(TransferLimits now) {
 
     /// Pieces of 1 KiB, messages of 20 KiB.

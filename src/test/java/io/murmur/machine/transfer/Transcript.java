@@ -16,13 +16,16 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// Plays a dialogue about large messages, step by step, and writes down what is said. Lines with `>` are commands:
+/// Runs a scripted exchange of large messages step by step, and records the messages. Lines that begin with `>` are
+/// commands:
 ///
-/// - `submit a b 200000 [millis]`: a has a message for b, somebody waits so long for it
-/// - `pass [n]`: the next n messages arrive; without n, all, and what they cause
-/// - `lose n`, `repeat`, `hurry`: the next n are lost; the next arrives twice; the last overtakes all
-/// - `wait millis`: time passes, in steps of 50 ms
-/// - `restart b`: b's process starts anew, and all know
+/// - `submit a b 200000 [millis]`: a submits a message for b, with an optional timeout
+/// - `pass [n]`: delivers the next n messages. Without n, delivers all messages, including those that they cause.
+/// - `lose n`: drops the next n messages
+/// - `repeat`: delivers the next message twice
+/// - `hurry`: lets the last message overtake all others
+/// - `wait millis`: advances time in steps of 50 ms
+/// - `restart b`: restarts b's process and notifies all nodes
 final class Transcript {
 
     private static final long MILLI = 1_000_000;
@@ -58,7 +61,8 @@ final class Transcript {
     private long boots;
     private long tickets;
 
-    /// Plays the commands among `lines`. All else but comments is what the last time was written down, and is left out.
+    /// Runs the commands among `lines` and keeps the comments. All other lines are the output of an earlier run and
+    /// are left out.
     static String play(List<String> lines) {
         Transcript transcript = new Transcript();
         for (String line : lines) {
@@ -93,7 +97,7 @@ final class Transcript {
         return word.charAt(0);
     }
 
-    /// The number at a place, or -1.
+    /// Returns the number at index `at`, or -1 if there is none.
     private static int number(String[] words, int at) {
         return at < words.length ? Integer.parseInt(words[at]) : -1;
     }

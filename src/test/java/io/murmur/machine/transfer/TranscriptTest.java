@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Dialogues, written down so that anybody can review them.
+/// Compares transfers with recorded transcripts, which are easy to review.
 class TranscriptTest {
 
     private static final Path FOLDER = Path.of("src/test/resources/scenarios/transfer");
@@ -34,7 +34,7 @@ class TranscriptTest {
         assertFalse(scenarios().isEmpty());
     }
 
-    /// Prints what the given files should say, to be reviewed before it is kept.
+    /// Prints the current transcripts for the given files. Review the output before you save it.
     public static void main(String[] files) throws IOException {
         for (String file : files) {
             System.out.print(Transcript.play(Files.readAllLines(Path.of(file))));

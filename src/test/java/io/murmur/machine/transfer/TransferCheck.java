@@ -13,10 +13,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// What must hold at every step of a run, and at its end. Knows the limits by itself, and believes no machine.
+/// Checks the invariants at every step of a run and at its end. It has its own copy of the limits, so it does not
+/// rely on the state machines under test.
 final class TransferCheck {
 
-    /// A rule was broken.
+    /// Thrown when an invariant is violated.
     static final class Broken extends AssertionError {
         private static final long serialVersionUID = 1L;
 
@@ -43,7 +44,7 @@ final class TransferCheck {
         }
     }
 
-    /// The correlation of a message is its ticket.
+    /// Records a submitted message. The message's correlation id is its ticket.
     void submitted(Subject subject, ByteChain message) {
         submitted.put(subject.correlation(), new Submission(subject, message));
     }
@@ -80,7 +81,7 @@ final class TransferCheck {
         for (NodeId from : peers) {
             long reserved = 0;
             int waiting = 0;
-            // Streams took most of the time of the whole simulation here.
+            // This is a loop because streams here would take most of the simulation's time.
             for (Incoming transfer : receiver.transfers()) {
                 if (transfer.from().equals(from)) {
                     allocated += transfer.allocatedBytes();
@@ -127,7 +128,7 @@ final class TransferCheck {
         require(givenUp.put(ticket, message) == null, "a message was given up twice");
     }
 
-    /// @param mortal tickets of nodes that died: nobody answers for them
+    /// @param mortal the tickets of nodes that crashed. These tickets need no result.
     void atTheEnd(Iterable<Long> mortal) {
         Set<Long> lost = new TreeSet<>(submitted.keySet());
         lost.removeAll(taken);

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The check notices when a limit does not hold, or a rule is switched off: machines are run with one of them
-/// loosened, the check knows the strict ones.
+/// Tests that [TransferCheck] detects an exceeded limit or a disabled rule. The state machines run with one limit
+/// loosened, while the checker uses the strict limits.
 class TransferCheckTest {
 
     private static final int SEEDS = 40;
@@ -33,7 +33,7 @@ class TransferCheckTest {
             .outgoing(new Room(90_000, 90_000, 12, 12))
             .incoming(new Room(30_000, 25_000, 4, 3));
 
-    /// One rule without effect, and what the check says of it.
+    /// Limits in which one rule has no effect, and the violation that the checker must report.
     record Mutant(String complaint, Limits limits) {
         @Override
         public String toString() {
@@ -119,7 +119,7 @@ class TransferCheckTest {
         assertEquals(GiveUpReason.LOST, result.reason());
     }
 
-    /// An offer with the checksum of the damaged bytes is as good as no comparison at all.
+    /// An offer that carries the checksum of the damaged bytes has the same effect as skipping the comparison.
     @Test
     void noticesAMessageThatIsNotCompared() {
         ByteSlice expected = damaged(TransferWorld.messageOf(1, 900));
@@ -154,7 +154,7 @@ class TransferCheckTest {
         assertEquals("a message was given to another", broken.getMessage());
     }
 
-    /// What is forgotten at once is taken again when it comes again.
+    /// A receiver that forgets a transfer at once delivers a duplicate of that transfer again.
     @Test
     void noticesAMessageTakenTwice() {
         TransferLimits forgetful = Limits.SMALL.remembering(10, 1).now();

@@ -9,7 +9,7 @@ import io.murmur.machine.transfer.TransferLimits.Timeouts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-/// Limits that contradict each other are refused with a sentence.
+/// Tests that contradictory limits are rejected with an explanatory message.
 class TransferLimitsTest {
 
     private static void assertRefused(String sentence, Executable limits) {

@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 
-/// Large messages between a few nodes in bad times, all drawn from one seed.
+/// Simulates large messages between a few nodes under faults. Everything is drawn from one seed.
 public final class TransferRun {
 
     static final int NODES = 3;
@@ -16,7 +16,7 @@ public final class TransferRun {
 
     private TransferRun() {}
 
-    /// What came of bad times, to be compared with what comes of them elsewhere.
+    /// Returns a summary of a run with faults, for comparison with the same run in another process.
     public static String accountOf(long seed) {
         TransferWorld world = badTimes(seed);
         StringJoiner account = new StringJoiner(" ");
@@ -60,7 +60,7 @@ public final class TransferRun {
         }
     }
 
-    /// Load while messages are lost, repeated and late, links are cut and nodes start anew.
+    /// Runs a load while messages are lost, duplicated and delayed, links go down and nodes restart.
     static TransferWorld badTimes(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         TransferLimits limits = limits(random);

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Many runs with faults, each from one seed: nothing wrong is taken, limits hold at each step, and when the faults
-/// end everything gets through. More seeds: `-Dmurmur.transfer.seeds=20000`.
+/// Runs many seeds with faults. No wrong message may be delivered, the limits must hold at each step, and all
+/// messages must get through after the faults end. To run more seeds, pass `-Dmurmur.transfer.seeds=20000`.
 @Execution(ExecutionMode.CONCURRENT)
 class TransferSimulationTest {
 
@@ -86,7 +86,7 @@ class TransferSimulationTest {
         assertTrue(taken[0] > SEEDS * 8 / 10, taken[0] + " of " + SEEDS);
     }
 
-    /// Whoever always has more to send, of any size, keeps nobody else from sending.
+    /// A node that always has more messages to send, of any size, must not prevent other nodes from sending.
     @Test
     void nobodyStarves() {
         forEachSeed(SEEDS / 5, seed -> {
@@ -111,7 +111,7 @@ class TransferSimulationTest {
         });
     }
 
-    /// Lets `from` send one message after another to node 0, `atOnce` at the same time.
+    /// Makes `from` send messages to node 0 continuously, with `atOnce` messages in flight.
     private static void flood(TransferWorld world, int from, int bytes, int atOnce) {
         world.after(50 * TransferWorld.MILLI, () -> {
             if (world.sender(from).transfers().size() < atOnce) {

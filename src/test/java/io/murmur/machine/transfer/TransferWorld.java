@@ -22,13 +22,13 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/// A few nodes that send each other large messages over a network with faults, in virtual time, from one seed. The
-/// check looks at each step.
+/// Simulates a few nodes that send each other large messages over a faulty network, in virtual time and from one
+/// seed. A [TransferCheck] inspects each step.
 final class TransferWorld {
 
     static final long MILLI = 1_000_000;
 
-    /// What goes wrong, in percent of what could.
+    /// The probability of each kind of fault, in percent.
     record Faults(int lost, int repeated, int late, int cut) {
         static final Faults NONE = new Faults(0, 0, 0, 0);
     }
@@ -96,7 +96,7 @@ final class TransferWorld {
         }
     }
 
-    /// What happens to each message on its way.
+    /// Sets a function that alters each message in transit.
     void tampering(UnaryOperator<ChunkMessage> change) {
         tampering = change;
     }
@@ -117,17 +117,17 @@ final class TransferWorld {
         return nodes.get(node).receiver;
     }
 
-    /// Milliseconds of virtual time, from an origin of their own.
+    /// Returns the virtual time in milliseconds, from an arbitrary origin.
     long millis() {
         return nanos / MILLI;
     }
 
-    /// When a message was taken, or -1.
+    /// Returns the time at which a message was delivered, or -1 if it was not.
     long takenAtMillis(long ticket) {
         return takenAt.getOrDefault(ticket, -1L);
     }
 
-    /// When each message was taken, by ticket.
+    /// Returns the delivery time of each message, by ticket.
     SortedMap<Long, Long> takenAt() {
         return takenAt;
     }
@@ -144,7 +144,7 @@ final class TransferWorld {
         events.add(new Event(nanos + delayNanos, order++, what));
     }
 
-    /// Lets time pass.
+    /// Advances virtual time.
     void run(long millis) {
         long end = nanos + millis * MILLI;
         for (Event next = events.peek(); next != null && next.at() - end <= 0; next = events.peek()) {
@@ -168,7 +168,7 @@ final class TransferWorld {
         return Long.reverseBytes(message.reader().i64());
     }
 
-    /// Sends a message of at least 8 bytes; what it holds follows from its ticket, which is returned.
+    /// Sends a message of at least 8 bytes and returns its ticket. The content is derived from the ticket.
     long submit(int from, int to, int bytes, int remainingMillis) {
         long ticket = ++lastTicket;
         Node node = nodes.get(from);
@@ -184,7 +184,7 @@ final class TransferWorld {
         return submit(from, to, bytes, Offered.UNLIMITED);
     }
 
-    /// A node dies and starts anew; the others learn of it a little later.
+    /// Crashes and restarts a node. The other nodes learn about the restart a little later.
     void restart(int index) {
         Node node = nodes.get(index);
         mortal.addAll(node.tickets);
@@ -274,7 +274,7 @@ final class TransferWorld {
         }
     }
 
-    /// Whether nothing is held anywhere.
+    /// Returns whether no node has a pending transfer.
     boolean isQuiet() {
         return nodes.stream().allMatch(node -> !node.sender.hasWork() && !node.receiver.hasWork());
     }

@@ -17,15 +17,16 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
-/// One run: users are set and deleted on random nodes, while messages are lost, repeated and late, and network
-/// partitions come and go. After that every node must have the newest change of each user.
+/// One run of the simulation of user replication. Users are set and deleted on random nodes, while messages are lost,
+/// duplicated and delayed, and network partitions come and go. Afterwards, every node must have the newest change of
+/// each user.
 final class UserSimulation {
 
     private static final long ROUND_NANOS = 1_000 * World.MILLI;
     private static final long FAULTS_NANOS = 60 * ROUND_NANOS;
     private static final long LATE_NANOS = 20 * ROUND_NANOS;
     private static final long DELAY_NANOS = 40 * World.MILLI;
-    /// Time for late messages to arrive, and then for every node to be asked by another.
+    /// The time for late messages to arrive, and then for every node to be queried by another node.
     private static final long SETTLE_NANOS = 80 * ROUND_NANOS;
     private static final int CHANGES = 40;
     private static final int NAMES = 5;
@@ -36,7 +37,7 @@ final class UserSimulation {
     private final List<Node> nodes;
     private final int[] sides;
     private final List<String> violations = new ArrayList<>();
-    /// The newest change of each user, whoever made it.
+    /// The newest change of each user, on whichever node it was made.
     private UserTable newest = UserTable.EMPTY;
 
     private boolean hasFaults = true;
@@ -51,7 +52,7 @@ final class UserSimulation {
                 .toList();
     }
 
-    /// Runs `seed` and returns what was wrong.
+    /// Runs `seed` and returns the violations.
     static List<String> run(long seed, Safeguards safeguards) {
         return new UserSimulation(seed, safeguards).run();
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/// After faults all nodes have the same users, and the newest change of each.
+/// Checks that after faults all nodes have the same users, with the newest change of each.
 final class UserSimulationTest {
 
     private static final int SEEDS = Integer.getInteger("murmur.seeds", 200);

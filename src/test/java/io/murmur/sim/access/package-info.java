@@ -1,4 +1,4 @@
-/// Simulation of how nodes keep their users the same. Entry: [io.murmur.sim.access.UserSimulation].
+/// Simulates how nodes keep their user tables equal. Start reading at [io.murmur.sim.access.UserSimulation].
 @NullMarked
 package io.murmur.sim.access;
 

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/// A cluster counts every declared node except those left out by name, and each of them had durably voted for
-/// it.
+/// Checks that a cluster includes every declared node that was not left out by name, and that each of these nodes had
+/// durably voted for the cluster.
 final class AllAreCounted implements Checker {
 
     private record Vote(NodeId node, Object cluster) {}

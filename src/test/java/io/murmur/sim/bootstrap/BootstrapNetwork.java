@@ -7,8 +7,8 @@ import io.murmur.sim.World;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/// Delivers messages between nodes, or does not: delay, loss, duplication, reordering, messages that arrive
-/// long after their sender ended, and network partitions in one direction or both.
+/// Simulates the network during bootstrap. Its faults are delay, loss, duplication, reordering, messages that arrive
+/// long after their sender has stopped, and network partitions in one or both directions.
 final class BootstrapNetwork {
 
     /// Receives each message that arrives.
@@ -89,7 +89,8 @@ final class BootstrapNetwork {
         }
     }
 
-    /// From now on no message is lost, duplicated or late. Messages that are already late still arrive.
+    /// Ends the faults. No further message is lost, duplicated or late. Messages that are already late still
+    /// arrive.
     void endFaults() {
         hasFaults = false;
         restoreAllLinks();

@@ -3,14 +3,14 @@ package io.murmur.sim.bootstrap;
 import io.murmur.cluster.bootstrap.BootstrapLimits;
 import java.util.SplittableRandom;
 
-/// What one seed draws: which faults are on and how strong, then the cluster.
+/// The options that one seed draws: first which faults are on and how strong they are, then the cluster.
 ///
-/// @param lossPercent of messages lost while the network is bad; likewise the other percentages
-/// @param strikes how many crashes follow right after a durable step; where data directories are lost, half of
-///     these crashes also lose the data directory
+/// @param lossPercent the percentage of messages that are lost during faults. The other percentages work alike.
+/// @param strikes the number of crashes right after a durable step. In runs that lose data directories, half of these
+///     crashes also lose the data directory.
 /// @param lostDataDirectories how often a node's data directory is replaced by an empty one
-/// @param mistake what is wrong at first with one node's configuration or data directory
-/// @param leftOut how many nodes an operator leaves out of the cluster while there are faults; 0 for none
+/// @param mistake the initial error in one node's configuration or data directory
+/// @param leftOut the number of nodes that an operator leaves out of the cluster during the faults; 0 for none
 record BootstrapOptions(
         int nodes,
         int replicas,
@@ -48,7 +48,7 @@ record BootstrapOptions(
                 : Mistake.NONE;
         long shortest = 60 + random.nextLong(200);
         long delayMillisMax = random.nextInt(3) == 0 ? 400 : 5;
-        // A round of the protocol must take longer than a message and its answer.
+        // A round of the protocol must take longer than a message and its reply.
         long longest = shortest + 3 * delayMillisMax + random.nextLong(2000);
         return new BootstrapOptions(
                 nodes,

@@ -10,8 +10,8 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// One run: draws options, starts nodes at random times, causes faults, corrects them, waits, and checks the
-/// guarantees.
+/// One run of the bootstrap simulation. It draws options, starts nodes at random times, injects faults, corrects
+/// them, waits, and checks the guarantees.
 public final class BootstrapSimulation {
 
     /// The names of the nodes. The last one belongs to no node.
@@ -36,7 +36,7 @@ public final class BootstrapSimulation {
             violations = List.copyOf(violations);
         }
 
-        /// The text that a failed run prints.
+        /// Returns the text that a failed run prints.
         public String report() {
             return "seed " + seed + " broke a promise\n  "
                     + violations.stream().distinct().limit(6).collect(Collectors.joining("\n  ")) + "\n  " + options
@@ -44,7 +44,7 @@ public final class BootstrapSimulation {
         }
     }
 
-    /// What all nodes of a run share.
+    /// The environment that all nodes of a run share.
     record Surroundings(
             World world,
             BootstrapOptions options,
@@ -174,7 +174,7 @@ public final class BootstrapSimulation {
         }
     }
 
-    /// After each durable step, the node that made it may crash, at once or a little later.
+    /// Records a fact. After each durable step, the node that made the step may crash, at once or a little later.
     private void note(Fact fact) {
         facts.add(fact);
         if (fact instanceof Fact.Kept(var dataDirectory, _) && strikesLeft > 0 && random.nextInt(4) == 0) {
@@ -198,7 +198,8 @@ public final class BootstrapSimulation {
         }
     }
 
-    /// A random delay within the faults; mostly short, while the cluster is being formed.
+    /// Returns a random delay within the period of faults. It is usually short, so that it ends while the cluster
+    /// is being formed.
     private long delayWithinFaults() {
         return random.nextLong(random.nextBoolean() ? FAULTS_NANOS : STARTS_NANOS);
     }
@@ -223,7 +224,8 @@ public final class BootstrapSimulation {
         undisturbed &= node.loseDataDirectory(writing);
     }
 
-    /// An operator leaves nodes out of the cluster and restarts every other node with that setting.
+    /// Simulates an operator who leaves nodes out of the cluster and restarts all remaining nodes with that
+    /// setting.
     private void leaveOutNodes() {
         undisturbed = false;
         List<String> names = new ArrayList<>(terms.nodes());
@@ -252,7 +254,7 @@ public final class BootstrapSimulation {
         nodes.forEach(this::startIfDown);
     }
 
-    /// Whether all other nodes still have empty data directories.
+    /// Returns whether all other nodes still have empty data directories.
     private boolean isAlone(FormingNode node) {
         return nodes.stream().allMatch(other -> other == node || other.isBlank());
     }

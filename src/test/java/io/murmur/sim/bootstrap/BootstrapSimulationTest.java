@@ -13,7 +13,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Bootstrap under faults: every guarantee holds for every seed, and switching off any safeguard breaks one.
+/// Simulates bootstrap under faults. Every guarantee must hold for every seed, and switching off any safeguard must
+/// break a guarantee.
 @Execution(ExecutionMode.CONCURRENT)
 class BootstrapSimulationTest {
 

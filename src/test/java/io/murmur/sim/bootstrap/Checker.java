@@ -7,6 +7,6 @@ import java.util.function.Consumer;
 @FunctionalInterface
 interface Checker {
 
-    /// Passes each violation to `violate`, as a sentence.
+    /// Passes a message for each violation to `violate`.
     void check(List<Fact> facts, Consumer<String> violate);
 }

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/// A data directory votes for one cluster and joins only that one. Once it has seen a cluster that does not
-/// include it, it votes for none.
+/// Checks that a data directory votes for one cluster and joins only that cluster. Once it has seen a cluster that
+/// does not include it, it must not vote.
 final class DataDirectoriesVoteOnce implements Checker {
 
     @Override

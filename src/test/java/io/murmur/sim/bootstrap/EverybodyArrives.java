@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/// After the faults, all nodes are members with equal tables if no counted data directory was lost. Otherwise
-/// each is a member or reports what prevents it. No node waits forever without a reason.
+/// Checks that no node waits forever without a reason. If no member's data directory was lost, all nodes must be
+/// members with equal tables after the faults. Otherwise each node must be a member or report why it cannot join.
 final class EverybodyArrives implements Checker {
 
     @Override

@@ -23,8 +23,8 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// One node: a data directory with its bootstrap file, and its process while it runs. Writes take time. A crash
-/// during a write leaves the old file or the new one.
+/// One simulated node: a data directory with its bootstrap file, and the node's process while it runs. Writes take
+/// time. A crash during a write leaves either the old file or the new one.
 final class FormingNode {
 
     private final int place;
@@ -122,7 +122,7 @@ final class FormingNode {
         process = null;
     }
 
-    /// Replaces the data directory by an empty one; the process must not run.
+    /// Replaces the data directory by an empty one. The process must not be running.
     ///
     /// @return whether no other node had counted the lost data directory
     boolean loseDataDirectory(boolean wasWriting) {
@@ -140,7 +140,7 @@ final class FormingNode {
         return process != null && process.writing != null;
     }
 
-    /// Handles a question; the message names the node to answer.
+    /// Handles a request or a reply. A request names the node to reply to.
     void receive(BootstrapMessage message) {
         switch (message) {
             case BootstrapMessage.Question question -> {
@@ -220,7 +220,7 @@ final class FormingNode {
         }
     }
 
-    /// A name that exists only in a wrong configuration cannot be reached.
+    /// Sends a request. A name that exists only in a wrong configuration is unreachable.
     private void send(String to, BootstrapMessage.Question question) {
         int target = BootstrapSimulation.NAMES.indexOf(to);
         if (!to.equals(question.to())) {
@@ -231,7 +231,7 @@ final class FormingNode {
         }
     }
 
-    /// The status of this node; its process must run.
+    /// Returns the status of this node. Its process must be running.
     BootstrapStatus status() {
         Running running = process;
         if (running == null) {

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/// Identity: while one data directory that a cluster counted still exists, no second cluster of the same
-/// declared list is formed. A cluster that was configured to leave out that data directory's node, or to be
-/// formed by another node, is allowed.
+/// Checks that no second cluster is formed from the same declared list while a data directory of the first cluster
+/// still exists. A second cluster is allowed if it was configured to leave out that data directory's node, or to be
+/// formed by another node.
 final class OneCluster implements Checker {
 
     @Override

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// Identity: a node serves only if the durable table in its own data directory lists that data directory under
-/// the node's name.
+/// Checks that a node serves only if the durable table in its data directory lists that data directory under the
+/// node's name.
 final class OnlyMembersServe implements Checker {
 
     @Override

@@ -1,7 +1,7 @@
-/// Simulation of the bootstrap of clusters: from one seed, the production core runs in virtual time with
-/// messages lost, duplicated and late, crashes at each step, lost data directories and wrong configurations.
+/// Simulates the bootstrap of clusters. The production core runs in virtual time from one seed. The faults are lost,
+/// duplicated and late messages, crashes at each step, lost data directories and wrong configurations.
 ///
-/// [BootstrapSimulation] is the entry. It records a list of [Fact]s, which the checkers judge.
+/// Start reading at [BootstrapSimulation]. It records a list of [Fact]s, which the checkers evaluate.
 @NullMarked
 package io.murmur.sim.bootstrap;
 

@@ -6,12 +6,17 @@ import io.murmur.leaderless.version.VersionVector;
 import io.murmur.sim.History;
 import java.util.List;
 
-/// Durability, quorum reads, conflicts: a read that begins after a write of its key was acknowledged returns
-/// that write, or a write that knew it.
+/// Checks durability, quorum reads and conflict handling. A read that begins after a write of its key was
+/// acknowledged must return that write, or a write that knew it.
 ///
-/// For each dot that the acknowledgement covers, the object read must hold one of these: the dot itself; a
-/// sibling created by a write that knew the dot and had superseded it; a retry of the same operation; or a
-/// delete that knew it and was purged. [DeletedStaysDeleted] checks that purged values do not return.
+/// For each dot that the acknowledgement covers, the object that was read must hold one of these:
+///
+/// - the dot itself
+/// - a sibling created by a write that knew the dot and had superseded it
+/// - a retry of the same operation
+/// - a delete that knew the dot and was purged
+///
+/// [DeletedStaysDeleted] checks that purged values do not return.
 public final class AcknowledgedWritesSurvive implements Checker {
 
     private final boolean readsMeetWrites;
@@ -80,7 +85,7 @@ public final class AcknowledgedWritesSurvive implements Checker {
                 return true;
             }
         }
-        // A node that stood in supersedes its own earlier write, though it has forgotten what that one knew.
+        // A fallback node supersedes its own earlier write, although it has forgotten that write's context.
         return history.creationsOf(creating.key()).stream()
                 .filter(later -> later.tryNanos() > creating.tryNanos() && supersedes(later, creating))
                 .anyMatch(later -> seen.context().covers(later.dot()) && survives(history, later, seen));
@@ -91,8 +96,8 @@ public final class AcknowledgedWritesSurvive implements Checker {
                 && !later.object().holds(creating.dot());
     }
 
-    /// Whether the operation that `sibling` shows knew the event, by this dot or by another dot of the same
-    /// operation that was merged into it.
+    /// Returns whether the operation that `sibling` shows knew the event, either through this dot or through
+    /// another dot of the same operation that was merged into it.
     private static boolean wasSuperseded(
             History history, History.Creating creating, Sibling sibling, StoredObject seen) {
         return history.creationsOf(creating.key()).stream()

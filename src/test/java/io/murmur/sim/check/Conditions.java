@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Which nodes and links had faults in a run, and when. It tells whether a client must have received an answer.
-/// Mutable.
+/// Records which nodes and links had faults in a run, and when. From that it determines whether a client's request
+/// had to succeed. Instances are mutable.
 public final class Conditions {
 
-    /// For this long, nanoseconds, nodes may not notice a change. No answer that depends on the change is
-    /// required before.
+    /// The time in nanoseconds for which nodes may fail to detect a change. A reply that depends on the change is
+    /// not required before this time has passed.
     public static final long SETTLE_NANOS = 1_000_000_000;
 
     private static final long ONGOING = Long.MAX_VALUE;
@@ -30,7 +30,7 @@ public final class Conditions {
         }
     }
 
-    /// Periods of one kind of fault. The last one may still go on.
+    /// The periods of one kind of fault. The last period may still be open.
     private static final class Trouble {
         private final List<Span> spans = new ArrayList<>();
 
@@ -58,7 +58,7 @@ public final class Conditions {
         NAME,
         /// Store and acknowledge events.
         STORE,
-        /// Answer reads.
+        /// Serve reads.
         ANSWER
     }
 
@@ -67,7 +67,7 @@ public final class Conditions {
     private final Trouble[][] linkDown;
     private final List<Load> loads = new ArrayList<>(List.of(new Load(0, 0)));
 
-    /// From this moment on, so many requests were under way.
+    /// The number of requests that were in flight from a given moment on.
     private record Load(long from, int requests) {}
 
     public Conditions(int nodes) {
@@ -85,17 +85,17 @@ public final class Conditions {
         }
     }
 
-    /// Notes that the process of `node` is down or paused.
+    /// Records whether the process of `node` is down or paused.
     public void away(int node, boolean on, long nanos) {
         away.get(node).set(on, nanos);
     }
 
-    /// Notes what the replicas of `node` cannot do from now on. They can do everything else.
+    /// Records the abilities that the replicas of `node` lack from this time on. They have all other abilities.
     public void unable(int node, Set<Ability> what, long nanos) {
         unable.get(node).forEach((ability, trouble) -> trouble.set(what.contains(ability), nanos));
     }
 
-    /// Notes why the replicas of `node` refuse requests from now on; null if they do not.
+    /// Records why the replicas of `node` refuse requests from this time on. `why` is null if they do not refuse.
     public void closed(int node, @Nullable Refusal why, long nanos) {
         unable(
                 node,
@@ -108,18 +108,18 @@ public final class Conditions {
                 nanos);
     }
 
-    /// Notes that no message gets from one node to the other.
+    /// Records whether messages from one node to the other are dropped.
     public void linkDown(int from, int to, boolean on, long nanos) {
         linkDown[from][to].set(on, nanos);
     }
 
-    /// Notes that so many more requests, or fewer, are under way from now on.
+    /// Adds `more`, which may be negative, to the number of requests in flight.
     public void underWay(int more, long nanos) {
         loads.add(new Load(nanos, loads.getLast().requests() + more));
     }
 
-    /// Whether more than `places` requests were under way at some moment from `first` on. Each takes one place
-    /// of a coordinator at a time, so no coordinator can have been full otherwise.
+    /// Returns whether more than `places` requests were in flight at some moment from `first` on. A request counts
+    /// against the limit of one coordinator at a time, so with fewer requests no coordinator can have been full.
     public boolean isCrowded(int places, long first) {
         int most = 0;
         for (Load load : loads) {
@@ -128,8 +128,8 @@ public final class Conditions {
         return most > places;
     }
 
-    /// Whether all nodes ran, could reach each other and had working replicas, for long enough that all nodes
-    /// knew it.
+    /// Returns whether all nodes were running, could reach each other and had working replicas, for long enough
+    /// that all nodes knew it.
     public boolean areGood(long first, long last) {
         long from = first - SETTLE_NANOS;
         for (int node = 0; node < away.size(); node++) {
@@ -142,15 +142,17 @@ public final class Conditions {
         return true;
     }
 
-    /// A request of a client, from its start to its end.
+    /// A client request, from its start to its end.
     ///
-    /// @param replicas of its key
-    /// @param needed how many of them it needs
+    /// @param replicas the replicas of the request's key
+    /// @param needed the number of replicas that the request needs
     public record Request(int coordinator, List<Integer> replicas, int needed, boolean writes, long first, long last) {}
 
-    /// Whether `request` had to be answered: the asked node ran, and could reach enough replicas all the time.
-    /// If another replica must coordinate, the replicas could also reach each other. All other replicas were
-    /// unreachable all the time, so that no node could take them for reachable.
+    /// Returns whether `request` had to succeed. That requires all of these:
+    ///
+    /// - The node that received the request was running and could reach enough replicas the whole time.
+    /// - If another replica must coordinate, the replicas could also reach each other.
+    /// - All other replicas were unreachable the whole time, so that no node could consider them reachable.
     public boolean owes(Request request) {
         long from = request.first() - SETTLE_NANOS;
         long last = request.last();
@@ -181,7 +183,8 @@ public final class Conditions {
         return counting.contains(replica) && (!request.writes() || can(replica, Ability.NAME, from, request.last()));
     }
 
-    /// If a disk fills up between the two rounds of a write, the result of the write is unknown.
+    /// Returns whether the node's abilities stayed the same. If a disk fills up between the two rounds of a write,
+    /// the outcome of the write is unknown.
     private boolean isUnchanging(int node, long first, long last) {
         return unable.get(node).values().stream()
                 .allMatch(trouble -> !trouble.meets(first, last) || trouble.lasts(first, last));

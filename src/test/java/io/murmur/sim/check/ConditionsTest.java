@@ -7,8 +7,8 @@ import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// A client asks node 0 from second 10 to second 11 for a key with replicas on nodes 0, 1 and 2. Node 3 has
-/// none.
+/// In these tests, a client's request to node 0 lasts from second 10 to second 11. Its key has replicas on nodes 0, 1
+/// and 2. Node 3 has no replica.
 class ConditionsTest {
 
     private static final long SECOND = 1_000_000_000;

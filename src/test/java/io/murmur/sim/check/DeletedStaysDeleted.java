@@ -6,7 +6,7 @@ import io.murmur.leaderless.version.VersionVector;
 import io.murmur.sim.History;
 import io.murmur.sim.World;
 
-/// Deletes stay deleted: a value that a delete had superseded is not shown again after the delete was purged.
+/// Checks that a value that a delete has superseded is not shown again after the delete was purged.
 public final class DeletedStaysDeleted implements Checker {
 
     @Override
@@ -31,7 +31,8 @@ public final class DeletedStaysDeleted implements Checker {
         }
     }
 
-    /// One replica may still hold an expired value together with its expiry.
+    /// Returns whether the read shows the sibling. A replica may still hold an expired value together with its
+    /// expiry.
     private static boolean isShown(History.Operation read, StoredObject seen, Sibling sibling) {
         return sibling.isValue() && seen.endOf(sibling) > World.wallMillis(read.startNanos());
     }

@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 
-/// With last-writer-wins, a reader is shown at most one value. It is the one with the greatest timestamp among
-/// all that no known write has superseded. If that one was a delete, no value is shown. The value shown is
-/// compared with the object as it was created, not with copies that went through network and disks.
+/// Checks that with last-writer-wins a reader is shown at most one value. That value has the greatest timestamp among
+/// all writes that no known write has superseded. If that write was a delete, no value is shown.
+///
+/// The shown value is compared with the object as it was created, not with copies that went through the network and
+/// the disks.
 public final class LastWriterIsShown implements Checker {
 
     private final Function<StoredObject, List<Sibling>> shown;
@@ -38,7 +40,8 @@ public final class LastWriterIsShown implements Checker {
         }
     }
 
-    /// Increments of a value do not change its dot. A sum without a value has none.
+    /// Returns the dots of the siblings. Increments of a value do not change its dot. A sum without a value has no
+    /// dot.
     private static List<Dot> dotsOf(List<Sibling> siblings) {
         return siblings.stream()
                 .filter(sibling -> sibling.part() == null)

@@ -7,12 +7,12 @@ import io.murmur.sim.History;
 import java.util.List;
 import java.util.function.Function;
 
-/// At most once: no read shows one operation twice.
+/// Checks at-most-once execution: no read shows one operation twice.
 public final class OperationsTakeEffectOnce implements Checker {
 
     private final Function<StoredObject, List<Sibling>> shown;
 
-    /// Judges what readers of a namespace that keeps siblings are shown.
+    /// Creates a checker for the reads of a namespace that keeps siblings.
     public OperationsTakeEffectOnce() {
         this(object -> object.visible(ConflictRule.SIBLINGS, 0));
     }

@@ -5,9 +5,11 @@ import io.murmur.leaderless.version.VersionVector;
 import io.murmur.sim.History;
 import io.murmur.sim.World;
 
-/// Superseding writes: an acknowledged write without context supersedes every write that was acknowledged
-/// before it began, so no later read shows one of those. Exceptions are a delete and an expired value that some
-/// replicas have already purged: they hide nothing and are not shown.
+/// Checks that an acknowledged write without a context supersedes every write that was acknowledged before it began.
+/// No later read may show one of those earlier writes.
+///
+/// The exceptions are a delete and an expired value that some replicas have already purged. They hide nothing and are
+/// not shown.
 public final class PlainWritesSupersede implements Checker {
 
     @Override

@@ -5,8 +5,9 @@ import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.sim.Fact;
 import io.murmur.sim.History;
 
-/// Availability: a client whose node reaches W (R) replicas can write (read), even while other nodes have
-/// faults. `OVERLOADED` is a valid answer only where there were more requests than places for them.
+/// Checks availability. A client can write if its node reaches W replicas, and read if it reaches R replicas, even
+/// while other nodes have faults. `OVERLOADED` is a valid reply only if more requests were in flight than a
+/// coordinator accepts.
 public final class QuorumsAreServed implements Checker {
 
     @Override
@@ -27,7 +28,7 @@ public final class QuorumsAreServed implements Checker {
                 && failure == Failure.OVERLOADED;
     }
 
-    /// Whether replicas, disks or load caused the failure, and not the request itself.
+    /// Returns whether replicas, disks or load caused the failure, as opposed to the request itself.
     private static boolean isUnavailability(Failure failure) {
         return switch (failure) {
             case OVERLOADED, TOO_FEW_OWNERS, TRY_AGAIN, UNKNOWN, DISK_FULL, CLOCK_AHEAD, ROTTEN -> true;

@@ -4,8 +4,8 @@ import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.sim.Fact;
 import io.murmur.sim.History;
 
-/// Availability after all faults and moves have ended: every read and plain write succeeds if its node reaches a
-/// quorum, also while another node is down.
+/// Checks availability after all faults and moves have ended. Every read and plain write must succeed if its node
+/// reaches a quorum, even while another node is down.
 public final class QuorumsAreServedAfterFaults implements Checker {
 
     @Override

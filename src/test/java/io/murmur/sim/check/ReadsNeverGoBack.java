@@ -4,8 +4,8 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.sim.History;
 
-/// With blocking read repair and 2R > N, of two successive reads of a key the second knows everything that the
-/// first knew.
+/// Checks monotonic reads. With blocking read repair and 2R > N, the second of two successive reads of a key must
+/// know everything that the first read knew.
 public final class ReadsNeverGoBack implements Checker {
 
     @Override
@@ -30,8 +30,8 @@ public final class ReadsNeverGoBack implements Checker {
         }
     }
 
-    /// Later reads count as knowing the events that were purged. [DeletedStaysDeleted] checks that these are
-    /// not shown again.
+    /// Returns the events that a read knew. A read counts as knowing the events that were purged earlier.
+    /// [DeletedStaysDeleted] checks that these events are not shown again.
     private static VersionVector knownTo(History history, History.Operation read, StoredObject seen) {
         return seen.context().merge(history.purgedBefore(read.key(), read.endNanos()));
     }

@@ -4,16 +4,17 @@ import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.sim.History;
 import java.util.List;
 
-/// At most once, first half: a write that fails with another error than "unknown" was not carried out and will
-/// not be. Or it was taken back, and no read that begins after the answer shows it.
+/// Checks the first half of at-most-once execution. A write that fails with an error other than "outcome unknown" was
+/// not executed and never will be. Alternatively the write was undone, and no read that begins after the reply shows
+/// it.
 public final class RefusedMeansNotExecuted implements Checker {
 
     private final boolean readsMeetWrites;
 
-    /// A checker of one run.
+    /// Creates a checker for one run.
     ///
-    /// @param readsMeetWrites whether every read overlaps the write that took a change back; if not, only the
-    ///     reads at the end that ask all replicas are checked (seed 4,102,150)
+    /// @param readsMeetWrites whether every read overlaps the write that undid a change. If not, only the final
+    ///     reads that ask all replicas are checked (seed 4,102,150).
     public RefusedMeansNotExecuted(boolean readsMeetWrites) {
         this.readsMeetWrites = readsMeetWrites;
     }

@@ -6,9 +6,11 @@ import io.murmur.sim.Fact;
 import io.murmur.sim.History;
 import java.util.TreeMap;
 
-/// Whatever a session is shown of a key, by a read or a write, includes all that it was shown of the key
-/// before. For its reads that means read your writes and monotonic reads, for its writes monotonic writes and
-/// writes follow reads (Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", 1994).
+/// Checks the session guarantees. Each version of a key that a read or write shows to a session must include all
+/// versions that the session was shown before.
+///
+/// For reads, that means "read your writes" and "monotonic reads". For writes, it means "monotonic writes" and
+/// "writes follow reads" (Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", 1994).
 public final class SessionsGoForward implements Checker {
 
     private record Seen(long session, Key key) implements Comparable<Seen> {

@@ -5,13 +5,13 @@ import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.sim.History;
 
-/// At most once, second half: when one read has shown an operation and a later read has shown it superseded, no
-/// try that begins after that carries the operation out again.
+/// Checks the second half of at-most-once execution. Suppose that one read has shown an operation, and a later read
+/// has shown it superseded. No attempt that begins after that may execute the operation again.
 ///
-/// This does not hold for tries that began *before*: the event of each may arrive late and become a sibling of
-/// the newer value. Two concurrent tries cannot know of each other without consensus, since one may have asked
-/// the replicas before the other's event reached them (seed 31,571). A plain write still under way may also be
-/// superseded by a concurrent one, and then supersede that one with its second dot.
+/// This does not hold for attempts that began *before*. The event of such an attempt may arrive late and become a
+/// sibling of the newer value. Without consensus, two concurrent attempts cannot know of each other, because one may
+/// have asked the replicas before the other's event reached them (seed 31,571). A plain write in progress may also be
+/// superseded by a concurrent write, and then supersede that write with its second dot.
 public final class SupersededStaysSuperseded implements Checker {
 
     @Override
@@ -27,8 +27,8 @@ public final class SupersededStaysSuperseded implements Checker {
                 .forEach(_ -> history.judged("SupersededStaysSuperseded"));
     }
 
-    /// Whether reads showed the write and then showed it superseded, and it was retried or never acknowledged. Other
-    /// writes have no late try that could break the guarantee.
+    /// Returns whether reads showed the write and later showed it superseded, and the write was retried or never
+    /// acknowledged. Other writes have no late attempt that could break the guarantee.
     private static boolean couldTakeEffectAgain(History history, History.Operation write) {
         OperationId id = write.write();
         if (id == null || (write.acknowledged() != null && !write.isRepeated())) {

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A run of any simulator depends on its seed alone, in every process. A failed run prints the seed and the
-/// command that repeats it.
+/// Checks that a run of any simulator depends only on its seed, in every process. Also checks that a failed run
+/// prints the seed and the command that replays it.
 @Execution(ExecutionMode.CONCURRENT)
 class DeterminismTest {
 

@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// Runs the first seeds of every simulator and writes each result to a file, one line a run. The test runs it
-/// in a separate process, which has other hash codes, iteration orders and clocks. It also serves to compare
-/// the results before and after a change of the code.
+/// Runs the first seeds of every simulator and writes the results to a file, one line per run. [DeterminismTest]
+/// starts this program in a separate process, which has different hash codes, iteration orders and clocks. The
+/// program can also compare the results before and after a code change.
 public final class SeedHashes {
 
     private SeedHashes() {}
 
-    /// Arguments: how many seeds, and the file to write.
+    /// Takes two arguments: the number of seeds, and the file to write.
     public static void main(String[] arguments) throws IOException {
         Files.write(Path.of(arguments[1]), of(Integer.parseInt(arguments[0])));
     }

@@ -37,10 +37,11 @@ public final class SimEpochs {
         void carry(int from, int to, Runnable arrival);
     }
 
-    /// What the operator may do beside weights, zones, pauses, aborts and letting nodes leave.
+    /// The changes that the operator may make in addition to changing weights and zones, pausing, aborting and
+    /// letting nodes leave.
     ///
-    /// @param changesReplicas between N and N + 1
-    /// @param losesNode one at most, which cannot be reached at the moment
+    /// @param changesReplicas whether the number of replicas may change between N and N + 1
+    /// @param losesNode whether one node, which is unreachable at that moment, may be declared lost
     public record Liberties(boolean changesReplicas, boolean losesNode) {}
 
     private final World world;
@@ -76,7 +77,7 @@ public final class SimEpochs {
         decided.put(1L, FormedCluster.first(new ClusterId(0, 0x51), terms, members));
     }
 
-    /// The terms of a cluster of so many nodes.
+    /// Returns the terms of a cluster with the given number of nodes.
     public static ClusterTerms termsOf(int nodes, int replicas, int partitions) {
         List<String> names =
                 IntStream.range(0, nodes).mapToObj(SimEpochs::nameOf).toList();
@@ -87,28 +88,28 @@ public final class SimEpochs {
         return "n" + node;
     }
 
-    /// The steward of the next node, in the order of the ids.
+    /// Creates the steward of the next node, in the order of the ids.
     public SimSteward add(SimSteward.Shell shell) {
         stewards.add(new SimSteward(this, ids.get(stewards.size()), shell));
         return stewards.getLast();
     }
 
-    /// The last epoch that any node has learned.
+    /// Returns the latest epoch that any node has learned.
     public FormedCluster latest() {
         return decided.lastEntry().getValue();
     }
 
-    /// Whether any list of replicas has changed since then.
+    /// Returns whether any list of replicas has changed since `nanos`.
     public boolean hasChangedSince(long nanos) {
         return changedNanos >= nanos;
     }
 
-    /// When each node was declared lost.
+    /// Returns the time at which each lost node was declared lost.
     public Map<NodeId, Long> lostNanos() {
         return Collections.unmodifiableMap(lostNanos);
     }
 
-    /// The most replicas that a plan has aimed at.
+    /// Returns the highest number of replicas that any plan had as its target.
     public int replicasMax() {
         return decided.values().stream()
                 .mapToInt(formed -> Objects.requireNonNullElse(formed.nextRules(), formed.rules())
@@ -140,7 +141,8 @@ public final class SimEpochs {
         }
     }
 
-    /// What a node knows of another's epoch holds for one process of the receiver, as heartbeats do.
+    /// Sends a message to a steward. Like a heartbeat, an `EpochMessage.Known` is valid only for the receiver's
+    /// current process.
     void send(NodeId from, NodeId to, EpochMessage message) {
         SimSteward receiver = stewards.get(ids.indexOf(to));
         long process = receiver.process();
@@ -152,7 +154,7 @@ public final class SimEpochs {
         });
     }
 
-    /// Lets the operator give some orders within this time.
+    /// Schedules some operator commands within the next `nanos`.
     public void operate(long nanos, Liberties liberties) {
         for (int left = 2 + random.nextInt(ORDERS_MAX); left > 0; left--) {
             world.after(random.nextLong(nanos), () -> {
@@ -186,7 +188,8 @@ public final class SimEpochs {
                 Planning.Kind.WEIGHT, name, random.nextBoolean() ? "1" : "" + (1 + random.nextInt(WEIGHT_MAX)));
     }
 
-    /// Two replicas of a partition come into one zone, and all other nodes into zones of their own: one has to move.
+    /// Returns changes that force a replica to move. They put two replicas of a partition into one zone, and every
+    /// other node into its own zone.
     private Planning.Change[] crowding(FormedCluster formed) {
         List<NodeId> replicas =
                 formed.partitionMap().replicasOf(random.nextInt(formed.terms().partitions()));
@@ -222,7 +225,7 @@ public final class SimEpochs {
         return new Planning.Change(Planning.Kind.REPLICAS, "", "" + replicas, new FormedCluster.Rules(replicas, ""));
     }
 
-    /// A draft that cannot be committed is forgotten.
+    /// Drafts and commits changes. A draft that cannot be committed is discarded.
     private static void commit(SimSteward asked, Planning.Change... changes) {
         asked.order((last, viewpoint) -> Orders.draft(last, viewpoint, List.of(changes)));
         asked.order(Orders::commit);
@@ -234,7 +237,7 @@ public final class SimEpochs {
         });
     }
 
-    /// From now on the operator only resumes a plan that is paused.
+    /// Makes the operator resume any paused plan from this time on, and do nothing else.
     public void keepResuming() {
         Planning.Plan plan = latest().planning().plan();
         SimSteward asked = stewards.get(random.nextInt(stewards.size()));
@@ -244,12 +247,12 @@ public final class SimEpochs {
         world.after(200 * World.MILLI, this::keepResuming);
     }
 
-    /// Whether a plan runs, or an order waits.
+    /// Returns whether a plan is running or an operator command is pending.
     public boolean isBusy() {
         return Steps.isDue(latest()) || stewards.stream().anyMatch(SimSteward::isBusy);
     }
 
-    /// Checks that nothing is left to do, and that all members know it.
+    /// Checks that no work is left, and that all members know that.
     public void judge() {
         FormedCluster last = latest();
         if (Steps.isDue(last)) {
@@ -262,7 +265,7 @@ public final class SimEpochs {
         }
     }
 
-    /// How often a move has come to the stage in which both lists count.
+    /// Returns how often a move has reached the joint stage, in which both replica lists count.
     public int moves() {
         return (int) decided.values().stream()
                 .flatMap(formed -> formed.partitionMap().replicaSets().stream()

@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/// The part of one simulated node in epochs. It stands for [io.murmur.actor.membership.EpochActor] and its files.
+/// Handles epochs for one simulated node. It replaces [io.murmur.actor.membership.EpochActor] and that actor's files.
 public final class SimSteward implements EpochStep {
 
     private static final long TICK_NANOS = 50 * World.MILLI;
@@ -32,17 +32,17 @@ public final class SimSteward implements EpochStep {
     /// The node around the steward.
     public interface Shell {
 
-        /// Whether the process is there and not paused.
+        /// Returns whether the process is running and not paused.
         boolean isRunning();
 
         boolean isReachable(NodeId node);
 
         Steps.Facts facts();
 
-        /// Puts an epoch in force in which this node is a member.
+        /// Switches to an epoch in which this node is a member.
         void follow(FormedCluster formed);
 
-        /// Ends the process for good, since the node is no member any more.
+        /// Ends the process permanently, because the node has been removed from the cluster.
         void depart();
     }
 
@@ -54,7 +54,7 @@ public final class SimSteward implements EpochStep {
     private final SplittableRandom random;
     private final ArrayDeque<BiFunction<FormedCluster, Viewpoint, FormedCluster>> orders = new ArrayDeque<>();
 
-    /// The members that have said, since this process began, that they know no later epoch.
+    /// The members that have confirmed, since this process started, that they know no later epoch.
     private final Set<NodeId> confirming = new TreeSet<>();
 
     private final Files first;
@@ -75,7 +75,7 @@ public final class SimSteward implements EpochStep {
         this.backup = first;
     }
 
-    /// The last epoch on its disk.
+    /// Returns the latest epoch on this node's disk.
     public FormedCluster formed() {
         return files.formed();
     }
@@ -84,12 +84,12 @@ public final class SimSteward implements EpochStep {
         return formed().member(self) != null;
     }
 
-    /// Whether most members have confirmed that the epoch on its disk is no old one.
+    /// Returns whether a majority of members has confirmed that the epoch on this node's disk is current.
     public boolean knowsEpoch() {
         return confirming.size() + 1 >= Quorums.majorityOf(formed().members().size());
     }
 
-    /// A process begins; the one before has ended.
+    /// Starts a process. The previous process has ended.
     public void start() {
         orders.clear();
         confirming.clear();
@@ -107,7 +107,7 @@ public final class SimSteward implements EpochStep {
         backup = files;
     }
 
-    /// Its files are those of the backup again, or those with which the cluster was formed.
+    /// Resets the files to the backup, or to their state when the cluster was formed.
     public void loseFiles(boolean hasBackup) {
         files = hasBackup ? backup : first;
         incarnation++;

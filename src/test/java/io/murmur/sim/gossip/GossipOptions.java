@@ -4,13 +4,13 @@ import io.murmur.cluster.gossip.GossipSettings;
 import io.murmur.machine.Safeguards;
 import java.util.SplittableRandom;
 
-/// What one seed draws.
+/// The options that one seed draws.
 ///
-/// @param lossPercent of messages lost while the network is bad; likewise the other percentages
-/// @param changes how often the condition of a node changes until the faults end
-/// @param dead how many nodes stay down when the faults end
-/// @param leaving how many nodes leave the cluster; each other node learns of it at a different time
-/// @param tight whether messages have room for few reports only
+/// @param lossPercent the percentage of messages that are lost during faults. The other percentages work alike.
+/// @param changes how often the condition of a node changes before the faults end
+/// @param dead the number of nodes that stay down when the faults end
+/// @param leaving the number of nodes that leave the cluster. Each remaining node learns that at a different time.
+/// @param tight whether a message can hold only a few reports
 record GossipOptions(
         int nodes,
         int fanout,
@@ -53,7 +53,8 @@ record GossipOptions(
                 fanout, tight ? TIGHT_BYTES : USUAL_BYTES, tight ? 1 : 64, repeats ? 5 : 0, safeguards);
     }
 
-    /// After this many rounds without faults, every node knows all reports that were made before them.
+    /// Returns the number of fault-free rounds after which every node knows all reports that were made before those
+    /// rounds.
     int roundsToAgree() {
         int doublings = Integer.SIZE - Integer.numberOfLeadingZeros(nodes);
         return tight ? 4 * nodes : 4 * doublings;

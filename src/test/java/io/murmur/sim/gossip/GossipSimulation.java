@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// One run: starts nodes at random times, changes their conditions, causes faults, ends them, and checks that
-/// every node knows the current condition of every other.
+/// One run of the gossip simulation. It starts nodes at random times, changes their conditions, injects faults and
+/// ends them. It then checks that every node knows the current condition of every other node.
 public final class GossipSimulation {
 
     private static final long FAULTS_NANOS = 60 * SimGossiper.ROUND_NANOS;
@@ -34,7 +34,7 @@ public final class GossipSimulation {
             violations = List.copyOf(violations);
         }
 
-        /// The text that a failed run prints.
+        /// Returns the text that a failed run prints.
         public String report() {
             return "seed " + seed + " broke a promise\n  "
                     + violations.stream().distinct().limit(6).collect(Collectors.joining("\n  ")) + "\n  " + options
@@ -209,8 +209,9 @@ public final class GossipSimulation {
         }
     }
 
-    /// Every node must know the last report that each running node had made at the time of `then`, from its
-    /// present process, and its current condition. Of a node that is down, all must know the same report.
+    /// Checks the table of `viewer`. For each running node, the viewer must know the node's current condition, and
+    /// the last report that the node's current process had made at the time of `then`. For a node that is down, all
+    /// nodes must know the same report.
     private void compare(SimGossiper viewer, List<GossipTable> then) {
         for (SimGossiper node : nodes) {
             NodeId origin = SimGossiper.nodeAt(node.place());

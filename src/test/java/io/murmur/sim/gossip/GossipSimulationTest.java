@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Even during faults, a node only replaces reports of another by newer ones which that other node made. Some
-/// rounds after the faults every node knows the condition of every other.
+/// Simulates gossip under faults. Even during faults, a node may replace another node's report only by a newer report
+/// that the other node made. Some rounds after the faults, every node must know the condition of every other node.
 @Execution(ExecutionMode.CONCURRENT)
 class GossipSimulationTest {
 

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/// One node: successive processes, each with a clock of its own, and the messages that arrive while it is
-/// paused.
+/// One simulated node that gossips. It runs successive processes, each with its own clock, and it queues the messages
+/// that arrive while it is paused.
 final class SimGossiper {
 
     static final long ROUND_NANOS = 1_000 * World.MILLI;
@@ -29,7 +29,7 @@ final class SimGossiper {
         void stepped(SimGossiper node, GossipTable before, GossipTable after);
     }
 
-    /// What all nodes of a run share.
+    /// The environment that all nodes of a run share.
     record Surroundings(World world, GossipNetwork network, GossipSettings settings, Watcher watcher) {}
 
     private final Surroundings around;
@@ -39,7 +39,7 @@ final class SimGossiper {
     private final BytesWriter writer = new BytesWriter(1_024);
     private final List<GossipInput> waiting = new ArrayList<>();
     private Members members;
-    /// What its current process has heard of the members.
+    /// The members that the current process knows.
     private Members heardOf;
     private NodeCondition condition = new NodeCondition(1, 1, 0, 0, 0, 0);
     private @Nullable GossipMachine machine;
@@ -97,7 +97,7 @@ final class SimGossiper {
         return machine == null ? GossipTable.ofNobody(members.count()) : machine.table();
     }
 
-    /// What this node's clock showed at `nanos` of virtual time.
+    /// Returns the time that this node's clock showed at `nanos` of virtual time.
     long clock(long nanos) {
         return clockNanos + nanos;
     }

@@ -28,14 +28,14 @@ import java.util.TreeSet;
 /// into a small heap. Each node has its rounds at its own times. Messages take up to 20 ms.
 final class Spread {
 
-    /// The result of a run. Bytes are those of encoded messages, without their frames.
+    /// The result of a run. Byte counts are for encoded messages, without their frames.
     ///
-    /// @param rounds from the new reports, or the end of the network partition, until all nodes knew the
-    ///     reports
-    /// @param lateRounds from the end of the pause of the paused nodes until they knew the reports, too
-    /// @param bytes sent per node and round meanwhile, on average
-    /// @param idleBytes sent per node and round before there were new reports
-    /// @param longest message, in bytes
+    /// @param rounds the rounds from the new reports, or from the end of the network partition, until all nodes
+    ///     knew the reports
+    /// @param lateRounds the rounds from the end of the pause until the paused nodes also knew the reports
+    /// @param bytes the average bytes sent per node and round while the reports spread
+    /// @param idleBytes the bytes sent per node and round before there were new reports
+    /// @param longest the size of the longest message, in bytes
     record Result(double rounds, double lateRounds, double bytes, double idleBytes, int longest) {}
 
     private static final long ROUND_NANOS = SimGossiper.ROUND_NANOS;
@@ -134,7 +134,7 @@ final class Spread {
 
     /// Makes the new reports, which their nodes send in their next round.
     ///
-    /// @return from when on they could spread to all nodes
+    /// @return the time from which the reports could spread to all nodes
     private long makeNews() {
         isPartitioned = plan.upset() == SpreadPlan.Upset.CUT;
         pausedNodes = plan.upset() == SpreadPlan.Upset.PAUSE ? plan.nodes() / 10 : 0;

@@ -3,9 +3,9 @@ package io.murmur.sim.gossip;
 import io.murmur.cluster.gossip.GossipSettings;
 import io.murmur.machine.Safeguards;
 
-/// What one run of [Spread] measures.
+/// The scenario that one run of [Spread] measures.
 ///
-/// @param lossPercent of messages lost
+/// @param lossPercent the percentage of messages that are lost
 /// @param upset the event that happens while reports spread
 record SpreadPlan(int nodes, int fanout, int lossPercent, Upset upset) {
 
@@ -30,14 +30,15 @@ record SpreadPlan(int nodes, int fanout, int lossPercent, Upset upset) {
         return upset == Upset.CUT ? 2 * Math.min(NEWS_OF_HALF, nodes / 2) : 1;
     }
 
-    /// Messages carry new reports only, unless all nodes have them.
+    /// Returns the gossip settings. Messages carry only new reports, unless all nodes have new reports.
     GossipSettings settings() {
         return upset == Upset.BUSY
                 ? new GossipSettings(fanout, BYTES_MAX, GossipSettings.DEFAULT.reportsPerRound(), 0, Safeguards.ALL)
                 : new GossipSettings(fanout, BYTES_MAX, 1, 0, Safeguards.ALL);
     }
 
-    /// The binary logarithm of the number of nodes, rounded up. The mean number of rounds is compared with it.
+    /// Returns the binary logarithm of the number of nodes, rounded up. The mean number of rounds is compared with
+    /// it.
     int doublings() {
         return Integer.SIZE - Integer.numberOfLeadingZeros(nodes - 1);
     }

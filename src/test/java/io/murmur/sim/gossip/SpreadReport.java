@@ -17,7 +17,7 @@ public final class SpreadReport {
 
     private SpreadReport() {}
 
-    /// Arguments: the number of seeds for 10,000 nodes; 3 by default.
+    /// Takes one optional argument: the number of seeds for 10,000 nodes, 3 by default.
     public static void main(String[] arguments) {
         int seeds = arguments.length == 0 ? 3 : Integer.parseInt(arguments[0]);
         System.out.println("| nodes | at a time | lost | also | runs | rounds: mean | worst | log2 n |"

@@ -1,5 +1,5 @@
-/// Gossip under faults, from one seed, and how fast it spreads among many nodes. Entries: [GossipSimulation],
-/// [Spread].
+/// Simulates gossip from one seed. [GossipSimulation] checks gossip under faults, and [Spread] measures how fast it
+/// spreads among many nodes.
 @NullMarked
 package io.murmur.sim.gossip;
 

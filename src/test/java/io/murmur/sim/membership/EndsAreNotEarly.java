@@ -6,16 +6,17 @@ import io.murmur.sim.World;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// With one wrong clock in the cluster, no serving node lets values expire early. The time by which it judges
-/// whether a value has expired is not ahead. The time from which it counts a new time to live is not behind.
+/// Checks that no serving node lets values expire early when one clock in the cluster is wrong. The time that a node
+/// uses to decide whether a value has expired must not be ahead. The time from which it counts a new time to live
+/// must not be behind.
 ///
 /// @param times returns the time of day as a member knows it
 record EndsAreNotEarly(Function<SimMember, TimeOfDay> times) {
 
-    /// Returns the violation; null if there is none.
+    /// Returns the violation, or null if there is none.
     ///
-    /// @param lateMillis how late the first heartbeat may arrive, since the sender's clock first seems that
-    ///     much behind
+    /// @param lateMillis how late the first heartbeat may arrive. The sender's clock at first appears to be behind
+    ///     by this delay.
     @Nullable
     String judge(SimMember member, long nanos, long lateMillis) {
         Now now = member.now();

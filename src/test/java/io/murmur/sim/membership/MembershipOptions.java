@@ -2,13 +2,13 @@ package io.murmur.sim.membership;
 
 import java.util.SplittableRandom;
 
-/// What one seed draws.
+/// The options that one seed draws.
 ///
-/// @param lossPercent of heartbeats lost while the network is bad; likewise the other percentages
-/// @param dead how many nodes stay down when the faults end
+/// @param lossPercent the percentage of heartbeats that are lost during faults. The other percentages work alike.
+/// @param dead the number of nodes that stay down when the faults end
 /// @param otherEpoch whether one node knows a later epoch than the others until the faults end
-/// @param copiedDataDirectory whether a second process runs with a copy of one node's data directory until the
-///     faults end
+/// @param copiedDataDirectory whether a second process runs with a copy of one node's data directory until the faults
+///     end
 record MembershipOptions(
         int nodes,
         long delayMillisMax,
@@ -23,7 +23,7 @@ record MembershipOptions(
         boolean otherEpoch,
         boolean copiedDataDirectory) {
 
-    /// Several nodes without any faults.
+    /// Returns options for several nodes without any faults.
     static MembershipOptions calm(SplittableRandom random) {
         return new MembershipOptions(2 + random.nextInt(4), 100, 0, 0, 0, 0, 0, 0, 0, 0, false, false);
     }

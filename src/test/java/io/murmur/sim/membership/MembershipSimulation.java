@@ -22,19 +22,20 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// One run: starts nodes at random times, causes faults, ends them, waits, and compares the view of every node
-/// with the actual state.
+/// One run of the membership simulation. It starts nodes at random times, injects faults, ends them and waits. It
+/// then compares the view of every node with the actual state.
 public final class MembershipSimulation {
 
     private static final List<String> NAMES = List.of("ant", "bee", "cat", "dog", "elk");
     private static final long FAULTS_NANOS = 20_000 * World.MILLI;
-    /// Heartbeats arrive up to 5 seconds late, a node counts as unreachable after 1.5 seconds, clocks are
-    /// compared over 2.
+    /// The time to wait after the faults. Heartbeats arrive up to 5 seconds late, a node counts as unreachable
+    /// after 1.5 seconds, and clocks are compared over 2 seconds.
     private static final long QUIET_NANOS = 15_000 * World.MILLI;
     private static final long GUARD_MILLIS = 500;
     private static final long LOOK_NANOS = 50 * World.MILLI;
     private static final long WRONG_MILLIS = 3_600_000;
-    /// A heartbeat takes up to 5 seconds, and its receiver may then be paused for up to 4.
+    /// The longest delay of a heartbeat. It travels for up to 5 seconds, and its receiver may then be paused for up
+    /// to 4 seconds.
     private static final long LATE_MILLIS = 9_000;
     /// Tolerance for the time of day: message delays look like clock differences, and small differences are
     /// ignored.
@@ -48,7 +49,7 @@ public final class MembershipSimulation {
             violations = List.copyOf(violations);
         }
 
-        /// The text that a failed run prints.
+        /// Returns the text that a failed run prints.
         public String report() {
             return "seed " + seed + " broke a promise\n  "
                     + violations.stream().distinct().limit(6).collect(Collectors.joining("\n  ")) + "\n  " + options
@@ -98,8 +99,8 @@ public final class MembershipSimulation {
         return new MembershipSimulation(seed, ends, false, Safeguards.ALL).run();
     }
 
-    /// Runs `seed` without faults, and starts the copy of one node while that node runs. What others send to the node
-    /// reaches both processes, or the original alone.
+    /// Runs `seed` without faults, and starts a copy of one node while that node is running. Messages to the node
+    /// reach either both processes or only the original.
     static Result runWithClone(long seed, Safeguards safeguards) {
         MembershipSimulation simulation = new MembershipSimulation(seed, null, true, safeguards);
         simulation.scheduleClone();
@@ -143,7 +144,7 @@ public final class MembershipSimulation {
         network.send(from, placeOf(to), heartbeat, wallMillis);
     }
 
-    /// The Pekko cluster that a joining node finds at `name`; 0 if there is none.
+    /// Returns the Pekko cluster that a joining node finds at `name`, or 0 if there is none.
     long transportOf(int asker, String name) {
         int place = NAMES.indexOf(name);
         return network.isOpen(asker, place) && network.isOpen(place, asker)
@@ -312,7 +313,7 @@ public final class MembershipSimulation {
                 violations.add("reachable though it is down: " + seen);
             }
         } else {
-            // Whoever is left alone answers only if another member had confirmed it before, see #judge.
+            // The last running node serves only if another member had confirmed its start earlier, see #judge.
             boolean isLeftAlone = members.size() > 1 && dead.size() == members.size() - 1;
             boolean answers = !isLeftAlone || seen.answers();
             MemberView truth = new MemberView(
@@ -356,7 +357,8 @@ public final class MembershipSimulation {
         }
     }
 
-    /// How many running nodes' clocks that of `viewer` is ahead of; with a sign of -1, behind.
+    /// Counts the running nodes whose clock is behind the clock of `viewer`. With a `sign` of -1, counts those
+    /// whose clock is ahead.
     private long countClocks(SimMember viewer, int sign) {
         return members.stream()
                 .filter(SimMember::isAlive)

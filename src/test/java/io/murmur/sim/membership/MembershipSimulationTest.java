@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// After the faults, every view agrees with the actual state. During them, no view contains a node with other
-/// settings.
+/// Simulates membership under faults. After the faults, every view must agree with the actual state. During the
+/// faults, no view may contain a node with different settings.
 @Execution(ExecutionMode.CONCURRENT)
 class MembershipSimulationTest {
 

@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/// One node: its clock, its process while it runs, and the Pekko cluster that the process has joined. The model
-/// of a Pekko cluster is a number that a process takes over from any other that has one.
+/// One simulated node: its clock, its process while it runs, and the Pekko cluster that the process has joined. A
+/// Pekko cluster is modelled as a number, which a process copies from any other process that has one.
 final class SimMember {
 
     static final OwnProgress DATA_DIRECTORY = new OwnProgress(DataDirectoryStarts.NONE, 0, true);
@@ -95,7 +95,7 @@ final class SimMember {
         return process != null;
     }
 
-    /// Whether it serves clients: it is not paused and reaches more than half of all members.
+    /// Returns whether the node serves clients: it is not paused and reaches more than half of all members.
     boolean isServing() {
         Running running = process;
         MembershipView view = running == null || running.paused ? null : running.view;
@@ -104,7 +104,7 @@ final class SimMember {
                         > view.members().size();
     }
 
-    /// Whether another member has said that it hears this process.
+    /// Returns whether another member has reported that it receives this process's heartbeats.
     boolean wasHeard() {
         return running().wasHeard;
     }
@@ -117,7 +117,7 @@ final class SimMember {
         return running().endpoints;
     }
 
-    /// The number of its Pekko cluster; 0 if it is in none, or down.
+    /// Returns the number of the node's Pekko cluster, or 0 if the node is down or in no cluster.
     long transport() {
         return process == null ? 0 : process.transport;
     }
@@ -208,12 +208,12 @@ final class SimMember {
         tell(running, new MembershipInput.TransportChanged(true));
     }
 
-    /// What its clocks show now.
+    /// Returns the current time on the node's clocks.
     Now now() {
         return new Now(world.nanos(), wallMillis());
     }
 
-    /// The time of day as the node knows it.
+    /// Returns the time of day as the node knows it.
     TimeOfDay time() {
         return view().time();
     }

@@ -1,5 +1,5 @@
-/// Membership under faults, from one seed: loss, delay, duplication, late messages, network partitions in one
-/// direction, restarts, pauses, wrong clocks, wrong settings, a copied data directory. Entry:
+/// Simulates membership from one seed. The faults are message loss, delay and duplication, late messages, one-way
+/// network partitions, restarts, pauses, wrong clocks, wrong settings and a copied data directory. Start reading at
 /// [MembershipSimulation].
 @NullMarked
 package io.murmur.sim.membership;

@@ -25,8 +25,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Sends the commands of simulated clients through random nodes, as a transaction across groups where their keys need
-/// one. The name of a key says which group has it.
+/// Sends the commands of simulated clients through random nodes. Commands whose keys are in several groups are sent
+/// as a transaction across groups. The name of a key says which group holds it.
 final class CommitCalls {
 
     static final String ACROSS = "replies across groups";
@@ -39,7 +39,7 @@ final class CommitCalls {
     private static final List<String> READS = List.of("GET", "MGET", "LRANGE", "HGET", "EVAL_RO");
     private static final List<String> BLOCKING = List.of("BLMOVE", "BLPOP");
 
-    /// The coordinator of one in so many transactions fails at about the time of its decision.
+    /// In one of this many transactions, the coordinator fails at about the time of its decision.
     private static final int UNLUCKY = 50;
 
     private final ShardSimulation simulation;
@@ -61,22 +61,23 @@ final class CommitCalls {
         this.random = world.stream();
     }
 
-    /// Keys with consecutive numbers are in different groups.
+    /// Returns a key name. Keys with consecutive numbers are in different groups.
     static String key(String family, int number) {
         return family + GROUP_MARK + number;
     }
 
-    /// A command with many keys.
+    /// Returns a command with many keys.
     static Request command(String name, List<String> words) {
         return Request.of(Stream.concat(Stream.of(name), words.stream()).toArray(String[]::new));
     }
 
-    /// The elements of a reply that is an array; null for any other outcome.
+    /// Returns the elements of an array reply, or null for any other outcome.
     static @Nullable List<Reply> elementsOf(Outcome outcome) {
         return outcome instanceof Outcome.Answered(_, Reply.Listing(var elements)) ? elements : null;
     }
 
-    /// A script that runs a command on a key without declaring it. It declares another key, which selects its group.
+    /// Returns a script that runs a command on a key without declaring that key. The script declares another key,
+    /// which selects the script's group.
     static Request undeclared(Request command, String declared) {
         String key = command.text(1);
         int mark = key.indexOf(GROUP_MARK);
@@ -99,7 +100,7 @@ final class CommitCalls {
         return groups.get(Integer.parseInt(key.substring(key.indexOf(GROUP_MARK) + 1)) % groups.size());
     }
 
-    /// The keys of other workloads name no group.
+    /// Returns whether the key may belong to the group. The keys of other workloads name no group.
     static boolean mayBeIn(Key key, GroupId group, List<GroupId> groups) {
         String name = nameOf(key);
         return name.indexOf(GROUP_MARK) < 0 || groupOf(name, groups).equals(group);
@@ -109,7 +110,7 @@ final class CommitCalls {
         return new String(key.name(), StandardCharsets.UTF_8);
     }
 
-    /// Sends a command, and continues with its reply, or with `otherwise` if it has none.
+    /// Sends a command and passes its reply to `then`. Runs `otherwise` if there is no reply.
     void ask(Request command, Runnable otherwise, Consumer<Reply> then) {
         send(command, outcome -> {
             if (outcome instanceof Outcome.Answered(_, var reply)) {
@@ -206,7 +207,7 @@ final class CommitCalls {
         }
     }
 
-    /// Each request gets a reply or an error from a node that keeps running.
+    /// Checks that each request to a node that kept running has received a reply or an error.
     void judge() {
         open.keySet().forEach(id -> simulation.violations.add("request " + id + " has never ended"));
     }

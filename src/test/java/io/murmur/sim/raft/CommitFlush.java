@@ -33,7 +33,7 @@ final class CommitFlush implements FlushCoordinator.Host {
     private int copies;
     private boolean hasEnded;
 
-    /// @param calls sends to [#DATABASE]
+    /// @param calls sends commands to [#DATABASE]
     CommitFlush(ShardSimulation simulation, CommitCalls calls, int number, Runnable then) {
         this.simulation = simulation;
         this.calls = calls;

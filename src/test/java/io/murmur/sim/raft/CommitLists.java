@@ -32,10 +32,11 @@ final class CommitLists {
             .mapToObj(number -> CommitCalls.key("list", number))
             .toList();
 
-    /// Only these lists get single elements. The others are often empty, so that a list can take their name.
+    /// The number of lists that receive single elements. The other lists are often empty, so that a list can be
+    /// renamed to one of them.
     private static final int FILLED = 6;
 
-    /// A page has room for two elements.
+    /// The padding that makes two elements fill a page.
     private static final String PADDING = ".".repeat(200);
 
     private static final int PUSHES_MAX = 30;
@@ -109,7 +110,7 @@ final class CommitLists {
         });
     }
 
-    /// An error in a reply is a violation.
+    /// Checks a reply. An error in the reply is a violation.
     private boolean isIntact(Reply reply) {
         if (reply instanceof Reply.Failure failure) {
             simulation.violations.add("a command on a list has failed: " + failure.text());
@@ -132,7 +133,7 @@ final class CommitLists {
         }
     }
 
-    /// @param rows the last rows of each group
+    /// @param rows the final rows of each group
     void judge(SortedMap<GroupId, NavigableMap<Key, Row>> rows) {
         List<Reply> lists = new ArrayList<>();
         try {

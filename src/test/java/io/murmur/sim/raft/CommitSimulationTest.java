@@ -14,7 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Transactions across groups are atomic and strictly serializable under faults, in two phases and in three.
+/// Checks that transactions across groups are atomic and strictly serializable under faults, with both two-phase and
+/// three-phase commit.
 @Execution(ExecutionMode.CONCURRENT)
 final class CommitSimulationTest {
 
@@ -34,8 +35,9 @@ final class CommitSimulationTest {
         }
     }
 
-    /// In these seeds an operator commits a transaction whose coordinator still waits for votes. The home group has
-    /// forgotten it when the coordinator proposes an abort, and the client must not be told that nothing was done.
+    /// In these seeds, an operator commits a transaction whose coordinator still waits for votes. When the
+    /// coordinator proposes an abort, the group that stores the decision has already forgotten the transaction. The
+    /// client must not be told that the transaction was not executed.
     @ParameterizedTest
     @ValueSource(longs = {464, 474})
     void doesNotDenyTransactionThatOperatorHasCommitted(long seed) {
@@ -44,7 +46,8 @@ final class CommitSimulationTest {
                 ShardSimulation.runWithTransactions(seed, Safeguards.ALL).violations());
     }
 
-    /// The search begins at a seed that is known to notice. It goes on only if a change has shifted the runs.
+    /// The search begins at a seed that is known to detect the missing safeguard. It continues only if a code
+    /// change has altered the runs.
     @ParameterizedTest
     @CsvSource({
         "WRITE_WAITS_FOR_LOCK, 1",

@@ -19,8 +19,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Commands on strings in several groups. All replies and the last rows must fit into one order, which is strict
-/// serializability. Transfers keep the total of the accounts at zero, so every read of all accounts must show that.
+/// Sends commands on strings in several groups. All replies and the final rows must fit one order, which is strict
+/// serializability. Transfers keep the total of the accounts at zero, so every read of all accounts must show that
+/// total.
 final class CommitStrings {
 
     static final String TOTALS = "totals of accounts";
@@ -31,10 +32,11 @@ final class CommitStrings {
     private static final String TRANSFER =
             "return {redis.call('decrby', KEYS[1], ARGV[1]), redis.call('incrby', KEYS[2], ARGV[1])}";
 
-    /// Two of them share a group.
+    /// The number of keys in a family. Two of them share a group.
     private static final int KEYS = 4;
 
-    /// Clients change to new keys after so many operations, so that each search for an order stays short.
+    /// The number of operations after which clients switch to new keys, so that each search for an order stays
+    /// short.
     private static final int GENERATION = 60;
 
     private static final long RUNS_MAX = 300_000;
@@ -54,7 +56,7 @@ final class CommitStrings {
         this.random = world.stream();
     }
 
-    /// The current keys of a family, in random order.
+    /// Returns the current keys of a family, in random order.
     private List<String> draw(String family) {
         String name = family + operations++ / GENERATION;
         List<String> keys = new ArrayList<>();
@@ -103,7 +105,7 @@ final class CommitStrings {
         }
     }
 
-    /// Reads and transfers with scripts. The history has the plain commands that are equal to them.
+    /// Reads and transfers with scripts. The history records the equivalent plain commands.
     void useScripts(Runnable then) {
         List<String> keys = draw("account");
         String amount = Integer.toString(1 + random.nextInt(1_000));
@@ -119,7 +121,7 @@ final class CommitStrings {
             case 0 ->
                 send(List.of(Request.of("EVAL", TRANSFER, "2", keys.get(0), keys.get(1), amount)), transfer, counted);
             case 1 -> send(List.of(inOwnGroup(debit), inOwnGroup(credit)), transfer, counted);
-            // This script usually runs in another group than its key is in.
+            // This script usually runs in a different group than the one that holds its key.
             case 2 -> send(List.of(debit, CommitCalls.undeclared(credit, keys.get(2))), transfer, counted);
             default ->
                 send(reads.stream().map(CommitStrings::inOwnGroup).toList(), reads, outcome -> {
@@ -162,7 +164,7 @@ final class CommitStrings {
         }
     }
 
-    /// @param rows finds the last row of a key
+    /// @param rows returns the final row of a key
     void judge(Function<String, @Nullable Item> rows) {
         for (String key : used) {
             Item item = rows.apply(key);
@@ -183,8 +185,8 @@ final class CommitStrings {
         }
     }
 
-    /// Watches and reads both accounts, and then sets them. If `WATCH` works, that equals the increments, so the
-    /// history has those.
+    /// Watches and reads both accounts, and then sets them. If `WATCH` works, that is equivalent to two increments,
+    /// so the history records the increments.
     private final class WatchedTransfer {
 
         private final List<Request> increments;

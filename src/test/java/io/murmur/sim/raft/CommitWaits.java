@@ -60,7 +60,8 @@ final class CommitWaits {
                                 }))));
     }
 
-    /// Asks every group for the version of an absent key. If that goes back, `WATCH` would miss the next changes.
+    /// Asks every group for the version of an absent key. If that version decreased, `WATCH` would miss the next
+    /// changes.
     void compareVersions() {
         for (int group = 0; group < simulation.groups.size(); group++) {
             watchAbsent(CommitCalls.key("absent", group), () -> {}, _ -> {});

@@ -36,7 +36,7 @@ final class CommitWorkload {
     private static final int CLIENTS = 5;
     private static final long PAUSE_NANOS_MAX = 60 * World.MILLI;
 
-    /// When the faults are over, clients pause so many times as long.
+    /// The factor by which the clients' pauses grow after the faults.
     private static final int SLOWER = 15;
 
     private static final long OPERATOR_NANOS_MAX = 300 * World.MILLI;
@@ -50,7 +50,8 @@ final class CommitWorkload {
     private final CommitWaits waits;
     private final CommitCalls flushedCalls;
 
-    /// Otherwise the operator resolves only the transactions of nodes that have left the cluster.
+    /// Whether the operator resolves any blocked transaction. If false, the operator resolves only the transactions
+    /// of nodes that have left the cluster.
     private final boolean isOperatorHasty;
 
     private int listed;
@@ -89,9 +90,10 @@ final class CommitWorkload {
         operate();
     }
 
-    /// Starts a client that repeats one action while faults happen, at the moments at which the other clients act.
+    /// Starts a client that repeats one action during the faults, at the same moments at which the other clients
+    /// act.
     ///
-    /// @param periods how long it pauses at most
+    /// @param periods the client's longest pause, in periods
     private void repeat(int periods, Consumer<Runnable> action) {
         long pause = (1 + random.nextInt(periods)) * PAUSE_NANOS_MAX - world.nanos() % PAUSE_NANOS_MAX;
         if (world.nanos() + pause < ShardSimulation.FAULTS_NANOS) {
@@ -123,7 +125,8 @@ final class CommitWorkload {
         }
     }
 
-    /// Some clients go on at once after a reply, when other groups may not have finished its transaction.
+    /// Schedules a client's next action. Some clients continue right after a reply, when other groups may not have
+    /// finished the transaction.
     private void soon() {
         if (random.nextInt(3) == 0) {
             act(PAUSE_NANOS_MAX);
@@ -132,7 +135,7 @@ final class CommitWorkload {
         }
     }
 
-    /// A listing must have a key after its `MSET`, and must not have it after its `DEL`.
+    /// Checks that a listing contains a key after the key's `MSET`, and does not contain it after its `DEL`.
     private void writeAndList() {
         listed++;
         String key = CommitCalls.key("listed" + listed, listed);
@@ -163,7 +166,7 @@ final class CommitWorkload {
         });
     }
 
-    /// Looks at the blocked transactions that a random node shows.
+    /// Acts as the operator, who inspects the blocked transactions that a random node reports.
     private void operate() {
         simulation
                 .nodes
@@ -207,7 +210,7 @@ final class CommitWorkload {
         }
     }
 
-    /// @param rows the last rows of each group
+    /// @param rows the final rows of each group
     void judge(SortedMap<GroupId, NavigableMap<Key, Row>> rows) {
         calls.judge();
         flushedCalls.judge();

@@ -24,7 +24,7 @@ final class PaxosSimulationTest {
         RaftSeeds.WITH_PAXOS.check();
     }
 
-    /// Shows that the checkers work. `PaxosSafeguardsTest` has all rules.
+    /// Shows that the checkers work. `PaxosSafeguardsTest` covers all safeguards.
     @ParameterizedTest
     @EnumSource(names = {"READ_FROM_MAJORITY", "KEEP_PROMISE", "REMEMBER_RESULTS", "FENCE_AFTER_TIMEOUT", "EXCHANGE"})
     void noticesWhenSafeguardIsOff(Safeguard off) {

@@ -21,12 +21,12 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/// The clients of one Paxos group, and the checks of what they were told.
+/// Runs the clients of one Paxos group and checks their replies.
 ///
 /// Most commands go to a few hot keys, so that proposers collide. Cold keys stay deleted long enough to be purged.
 final class PaxosWorkload {
 
-    // What the checkers count.
+    // The names of the checkers' counters.
     static final String LISTINGS = "listings of registers";
     static final String TOKENS = "fencing tokens";
     static final String POPS = "blocking pops";
@@ -123,7 +123,7 @@ final class PaxosWorkload {
         calls.record(new Operation("client " + calls.nextNumber(), List.of(command), false, sentNanos, outcome));
     }
 
-    /// To the checker, a blocking pop is a pop at some moment of its wait.
+    /// Sends a blocking pop. The checker treats it as a pop at some moment during the wait.
     private void pop(int node, Runnable next) {
         long sent = world.nanos();
         send(node, request(Request.of("BLPOP", QUEUE, "0.3")).blocking(), outcome -> {
@@ -138,7 +138,7 @@ final class PaxosWorkload {
         });
     }
 
-    /// To the checker, a listing is an `EXISTS` of each key.
+    /// Lists the keys. The checker treats a listing as an `EXISTS` of each key.
     private void list(int node, Runnable next) {
         long sent = world.nanos();
         long id = calls.nextNumber();
@@ -155,7 +155,7 @@ final class PaxosWorkload {
         });
     }
 
-    /// Each owner asks once, and the lock expires soon.
+    /// Requests the lock. Each owner requests it once, and the lock expires soon.
     private void lock(int node, String owner, Runnable next) {
         long sent = world.nanos();
         send(node, request(Request.of("KV.LOCK", EXPIRING + "lock", owner, "50")), outcome -> {
@@ -182,7 +182,7 @@ final class PaxosWorkload {
         return new GroupRequest(id, id, 0, new GroupOperation.Command(command));
     }
 
-    /// Reports exactly one outcome, also if the node ends.
+    /// Sends a request and reports exactly one outcome, even if the node stops.
     private void send(int node, GroupRequest request, Consumer<Outcome> then) {
         Consumer<Outcome> once = outcome -> {
             if (unanswered.remove(request.id()) != null) {
@@ -214,7 +214,7 @@ final class PaxosWorkload {
         }
     }
 
-    /// Stops the clients, and reads each key. After the faults all reads must be answered.
+    /// Stops the clients and reads each key. After the faults, every read must get a reply.
     void finish() {
         calls.stop();
         List<Integer> running = IntStream.range(0, calls.nodes())
@@ -238,13 +238,13 @@ final class PaxosWorkload {
         }
     }
 
-    /// Whether the replicas are equal, and have purged all keys that were deleted or have expired.
+    /// Returns whether the replicas are equal and have purged all keys that were deleted or have expired.
     static boolean isSettled(List<NavigableMap<Key, Row>> replicas) {
         return leftOver(replicas.getFirst()).isEmpty() && replicas.stream().allMatch(replicas.getFirst()::equals);
     }
 
-    /// A register has a due time only if something in it expires, or if it waits for its purge. The replies of a
-    /// [RetryWorkload] outlast the run.
+    /// Returns the keys that should have been purged. A register has a due time only if something in it expires, or
+    /// if it waits for its purge. The stored replies of a [RetryWorkload] outlast the run.
     private static List<Key> leftOver(NavigableMap<Key, Row> rows) {
         return rows.entrySet().stream()
                 .filter(row -> row.getValue().item().expires())

@@ -12,11 +12,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/// One client after the other, each with a connection to some node. It sends up to three requests before it has an
-/// answer. When one stays without answer, the next client follows, since nobody knows what the connection is at.
+/// Simulates a series of clients, each with a connection to some node. A client sends up to three requests before it
+/// waits for a reply. If a request gets no reply, the next client takes over, because the state of the connection is
+/// unknown.
 final class RaftClient implements RaftWaiter {
 
-    /// Keys that begin like this are used by one client only.
+    /// The prefix of keys that only one client uses.
     static final String OWN = "own";
 
     private static final int TIMEOUT_MILLIS = 2_000;
@@ -31,7 +32,7 @@ final class RaftClient implements RaftWaiter {
     private final TreeMap<Long, Sent> open = new TreeMap<>();
     private final List<Operation> own = new ArrayList<>();
     private int node;
-    /// The process of the node to which it is connected.
+    /// The process of the node to which the client is connected.
     private long process;
     private long connection;
     private long written;
@@ -54,7 +55,7 @@ final class RaftClient implements RaftWaiter {
         process = workload.processOf(node);
     }
 
-    /// What is open now will have no answer.
+    /// Ends the current client. Its pending requests will get no reply.
     void end() {
         connect();
     }
@@ -81,7 +82,7 @@ final class RaftClient implements RaftWaiter {
         String key = "key" + random.nextInt(SHARED_KEYS);
         commands.add(command(key));
         if (isTransaction) {
-            // The checker has the more to do the more keys are linked.
+            // The more keys are linked, the more work the checker has.
             boolean isLinked = random.nextInt(4) == 0;
             commands.add(command(isLinked ? "key" + random.nextInt(SHARED_KEYS) : key));
         }

@@ -11,8 +11,8 @@ import io.murmur.sim.World;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// Counts in a key without `INCR`: watches it, reads it, and writes the next number if nobody else has changed it. Now
-/// and then it also writes a key that expires and that nobody reads.
+/// A client that increments a key without `INCR`. It watches the key, reads it, and writes the next number unless
+/// another client has changed the key. Occasionally it also writes a key that expires and is never read.
 final class RaftCounter implements RaftWaiter {
 
     static final String KEY = "optimistic";
@@ -39,7 +39,7 @@ final class RaftCounter implements RaftWaiter {
             isWatching = true;
             isWriting = false;
             send(false, List.of(), "WATCH", KEY);
-            // A node that ended answers no more.
+            // A node that has stopped sends no reply.
             long id = waitsFor;
             workload.world().after(2 * TIMEOUT_MILLIS * World.MILLI, () -> {
                 if (waitsFor == id) {
@@ -98,12 +98,12 @@ final class RaftCounter implements RaftWaiter {
         workload.world().after(random.nextLong(50 * World.MILLI), this::begin);
     }
 
-    /// How often it has counted for certain.
+    /// Returns the number of increments that certainly took effect.
     int counted() {
         return counted;
     }
 
-    /// How often it may have counted beside that.
+    /// Returns the number of additional increments that may have taken effect.
     int unknown() {
         return unknown + (isWriting && waitsFor != 0 ? 1 : 0);
     }

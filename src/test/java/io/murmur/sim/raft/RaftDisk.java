@@ -17,8 +17,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What a node has on disk: settled rows with their state, and the records written since. A crash keeps any
-/// beginning of what was not synced.
+/// The simulated disk of a node. It holds the rows and state of the last checkpoint, and the records written since. A
+/// crash keeps a random prefix of the unsynced records.
 final class RaftDisk {
 
     private final SplittableRandom random;
@@ -44,19 +44,19 @@ final class RaftDisk {
         return unsynced.size();
     }
 
-    /// The first `count` records are on disk.
+    /// Marks the first `count` unsynced records as durable.
     void sync(int count) {
         List<byte[]> done = unsynced.subList(0, count);
         synced.addAll(done);
         done.clear();
     }
 
-    /// What the disk had at some time.
+    /// The content of the disk at an earlier time.
     private record Backup(List<byte[]> synced, Checkpoint settled, TreeMap<Key, Row> rows) {}
 
-    /// The disk is replaced by a blank one, or put back to an older state.
+    /// Replaces the disk by a blank one, or restores it to an older state.
     ///
-    /// @return whether it is an older state
+    /// @return whether the disk was restored to an older state
     boolean lose() {
         hasReplica = true;
         synced.clear();
@@ -76,7 +76,7 @@ final class RaftDisk {
 
     /// Deletes the replica.
     ///
-    /// @param blank the state of the one that begins in its place; null if none does
+    /// @param blank the state of the new replica that replaces it; null if there is none
     void reset(@Nullable Checkpoint blank) {
         synced.clear();
         unsynced.clear();
@@ -94,7 +94,7 @@ final class RaftDisk {
         unsynced.clear();
     }
 
-    /// Stores the rows, and drops records from the beginning on that nobody needs any more.
+    /// Stores the rows, and drops a prefix of the records that have become unnecessary.
     ///
     /// @param backedUp called if a backup is taken
     void settle(Checkpoint state, SortedMap<Key, Row> rows, Runnable backedUp) {

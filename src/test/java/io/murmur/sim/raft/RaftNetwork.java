@@ -13,7 +13,8 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
-/// Carries messages as bytes, or loses, repeats and delays them, and tells which nodes hear each other.
+/// Simulates the network. It delivers messages as bytes, may lose, duplicate and delay them, and reports which nodes
+/// can reach each other.
 final class RaftNetwork {
 
     private static final long LATE_NANOS = 5_000 * World.MILLI;
@@ -53,12 +54,14 @@ final class RaftNetwork {
         world.after(HEARTBEAT_NANOS, this::beat);
     }
 
-    /// The process of a node has begun. What was sent to an earlier one for its clients does not reach it.
+    /// Records that a node's process has started. Messages for the clients of an earlier process do not reach the
+    /// new process.
     void started(int node, long start) {
         starts[node] = start;
     }
 
-    /// Its connections close, which all notice that can hear it.
+    /// Records that a node's process has ended. Its connections close, and every node with a working link from it
+    /// detects that.
     void ended(int node) {
         starts[node] = -Math.abs(starts[node]);
         for (int other = 0; other < starts.length; other++) {
@@ -72,7 +75,7 @@ final class RaftNetwork {
         return from == to || world.nanos() - heardNanos[from][to] < SILENCE_NANOS;
     }
 
-    /// Carries a message of a group through its bytes.
+    /// Sends a message of a group, encoding and decoding it on the way.
     void send(int from, int to, Message message, Consumer<Message> receiver) {
         Message arriving = throughBytes(message);
         send(from, to, message instanceof GroupMessage, () -> receiver.accept(arriving));
@@ -80,7 +83,7 @@ final class RaftNetwork {
 
     /// Runs `arrival` later, once or twice, or never.
     ///
-    /// @param isForProcess whether a later process of the receiver does not get it
+    /// @param isForProcess whether the message is dropped if the receiver has restarted
     void send(int from, int to, boolean isForProcess, Runnable arrival) {
         if (from != to && (linkDown[from][to] || chance(options.lossPercent()))) {
             return;
@@ -141,7 +144,7 @@ final class RaftNetwork {
         }
     }
 
-    /// Takes down all links of a node. The others notice that at once.
+    /// Takes down all links of a node. The other nodes detect that at once.
     void isolate(int node) {
         for (int other = 0; other < starts.length; other++) {
             linkDown[node][other] = other != node;

@@ -43,12 +43,13 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// A node with a caller for its clients, and with a replica of the partition while the map says so.
+/// A simulated node. It has a caller for its clients, and a replica of the partition while the partition map assigns
+/// one to it.
 final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
 
     static final Engine ENGINE = new Engine(1 << 20);
     private static final long TICK_NANOS = 10 * World.MILLI;
-    /// Of so many looks for a row one finds it on disk only.
+    /// One in this many row lookups finds the row only on disk.
     private static final int ON_DISK_EVERY = 20;
     private static final long SETTLE_NANOS_MAX = 20 * World.MILLI;
     private static final int EXPIRE_EVERY = 20;
@@ -64,7 +65,7 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
     private Replicas replicas;
     private long start;
 
-    /// Counts the replicas that this node has begun or dropped, those of each start included.
+    /// The number of times that this node has started or dropped a replica, including at each process start.
     private long hostings;
 
     private boolean hasLostData;
@@ -124,7 +125,7 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
                 formed.partitionMap().replicasOf(0));
     }
 
-    /// Begins the replica that is on the disk, or a blank one, or none, as a shard does.
+    /// Starts the replica that is on the disk, or a blank replica, or none, as a shard does.
     private void host() {
         hostings++;
         isSyncing = false;
@@ -175,7 +176,7 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
         });
     }
 
-    /// Only a log has anything to catch up with here.
+    /// Returns the progress of this node's moves. In this simulation, only the log has to catch up.
     @Override
     public Steps.Facts facts() {
         FormedCluster formed = Objects.requireNonNull(steward).formed();
@@ -210,7 +211,7 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
         return Objects.requireNonNull(replica);
     }
 
-    /// Runs `action` when this process goes on, or never if it ends before.
+    /// Runs `action` when this process is not paused, or never if the process ends first.
     private void whenAwake(Runnable action) {
         long process = start;
         if (world.nanos() < pausedUntil) {
@@ -246,7 +247,7 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
         }
     }
 
-    /// What arrives until then is one batch.
+    /// Schedules the end of the batch. All messages that arrive until then form one batch.
     private void endBatchSoon() {
         if (!isBatchOpen) {
             isBatchOpen = true;
@@ -258,7 +259,7 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
         }
     }
 
-    /// An action that does nothing once the process has ended, or has dropped its replica.
+    /// Wraps an action so that it does nothing once the process has ended or has dropped its replica.
     private Runnable ofThisReplica(Runnable action) {
         long hosting = hostings;
         return () -> {
@@ -282,7 +283,7 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
         }));
     }
 
-    /// Writes the rows in the background, while the replica goes on.
+    /// Writes the rows in the background, while the replica keeps running.
     void checkpoint() {
         if (isAlive && !isCheckpointing && replica != null) {
             isCheckpointing = true;

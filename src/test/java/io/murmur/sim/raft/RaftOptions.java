@@ -3,10 +3,10 @@ package io.murmur.sim.raft;
 import io.murmur.sim.World;
 import java.util.SplittableRandom;
 
-/// What a seed draws.
+/// The options that one seed draws.
 ///
-/// @param lossPercent how many messages are lost
-/// @param latePercent how many come up to some seconds late
+/// @param lossPercent the percentage of messages that are lost
+/// @param latePercent the percentage of messages that arrive up to several seconds late
 record RaftOptions(
         int nodes,
         int connections,
@@ -31,7 +31,7 @@ record RaftOptions(
                 random.nextInt(4) == 0);
     }
 
-    /// How long a sync takes.
+    /// Returns the duration of a sync.
     long syncNanos(SplittableRandom disk) {
         boolean isSlow = hasSlowDisks && disk.nextInt(20) == 0;
         return isSlow ? disk.nextLong(400 * World.MILLI) : 50_000 + disk.nextLong(2 * World.MILLI);

@@ -14,11 +14,12 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Two connections to one node that check the order of their own commands. The linearizability checker cannot: to it,
-/// pipelined commands are concurrent, and one that timed out may take effect at any later time.
+/// Two connections to one node that check the order of their own commands. The linearizability checker cannot check
+/// that order. It treats pipelined commands as concurrent, and it allows a command that timed out to take effect at
+/// any later time.
 ///
-/// - The reader pipelines reads of a number that others raise. The number must never fall.
-/// - The writer raises a number of its own and reads it after a timeout. From then on it must know the number.
+/// - The reader pipelines reads of a number that other clients increase. The number must never decrease.
+/// - The writer increases its own number and reads it after a timeout. From then on, it must know the number.
 final class RaftOrder {
 
     private static final int READ_MILLIS = 2_000;
@@ -37,7 +38,7 @@ final class RaftOrder {
     private long lastRead;
     private long written;
 
-    /// Begins to work, until the current process of the node ends.
+    /// Starts both connections. They run until the node's current process ends.
     RaftOrder(RaftWorkload workload, int node, long seed, Consumer<String> violations) {
         this.workload = workload;
         this.random = new SplittableRandom(seed + node);
@@ -66,8 +67,8 @@ final class RaftOrder {
         later(this::readAgain);
     }
 
-    /// Aims faults at the reader, since chance alone rarely lines them up. Some first replies are lost. The resent read
-    /// is slow, and the next read and a write overtake it.
+    /// Injects faults for the reader, because random faults rarely produce this sequence. Some first replies are
+    /// lost. The resent read is slow, and the next read and a write overtake it.
     ///
     /// @param send puts the message on the network
     /// @return whether this class has taken over the message

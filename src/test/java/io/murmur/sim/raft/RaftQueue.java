@@ -23,8 +23,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Pushes jobs to a list and publishes their names, in one transaction, while workers block on the list. Jobs are so
-/// long that a few fill a page.
+/// Pushes jobs to a list and publishes their names in one transaction, while workers block on the list. Jobs are long
+/// enough that a few of them fill a page.
 final class RaftQueue {
     private static final String QUEUE = "queue";
     private static final String JOB = "job";
@@ -38,7 +38,7 @@ final class RaftQueue {
     private final List<String> received = new ArrayList<>();
     private final Map<String, List<String>> heard = new TreeMap<>();
 
-    /// Workers that were told neither a job nor that they have none.
+    /// The number of workers that did not learn whether they received a job.
     private int unknown;
 
     RaftQueue(RaftWorkload workload, long seed) {
@@ -107,7 +107,7 @@ final class RaftQueue {
                 .add(((Notice.Published) notice).payload().toString());
     }
 
-    /// Compares what was told with the rows at the end.
+    /// Compares the replies with the final rows.
     void judge(Map<Key, Row> rows, Consumer<String> violations) {
         List<String> taken = jobsIn(TAKEN, rows);
         List<String> all =
@@ -139,7 +139,7 @@ final class RaftQueue {
                 .toList();
     }
 
-    /// The request that has published a notice.
+    /// Returns the id of the request that published a notice.
     static long requestOf(Notice notice) {
         return Long.parseLong(((Notice.Published) notice).payload().toString().substring(JOB.length()));
     }

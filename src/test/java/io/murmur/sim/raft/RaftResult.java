@@ -11,14 +11,14 @@ import java.util.stream.Collectors;
 public record RaftResult(
         long seed, String test, String options, long traceHash, List<String> violations, Verdicts verdicts) {
 
-    /// Counts the moves that came to their joint stage.
+    /// The name of the counter for moves that reached their joint stage.
     static final String MOVES = "moves";
 
     public RaftResult {
         violations = List.copyOf(violations);
     }
 
-    /// The text that a failed run prints.
+    /// Returns the text that a failed run prints.
     public String report() {
         return "seed " + seed + " broke a promise\n  "
                 + violations.stream().distinct().limit(6).collect(Collectors.joining("\n  ")) + "\n  " + options

@@ -12,12 +12,12 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
-/// The seeds of a Raft simulation in the build, and how much they must judge. A simulation that stops reaching a
-/// situation, or a checker that stops giving verdicts, fails the test.
+/// The seeds that the build runs for a Raft simulation, and the minimum number of cases that they must check. The
+/// test fails if a simulation stops reaching a situation, or if a checker stops evaluating cases.
 ///
-/// @param count how many seeds the build runs
-/// @param seedsPerUndecided the search for an order may give up once, and once more for this many seeds
-/// @param minimums for the seeds of the build, about half of what they reach
+/// @param count the number of seeds that the build runs
+/// @param seedsPerUndecided the search for an order may end undecided once, plus once per this number of seeds
+/// @param minimums the minimum counts for the build's seeds, about half of the measured counts
 public record RaftSeeds(
         int count, LongFunction<RaftResult> simulation, int seedsPerUndecided, Map<String, Long> minimums) {
 

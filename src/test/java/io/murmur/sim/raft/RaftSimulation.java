@@ -15,9 +15,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// One run of one Raft group, whose state machines run without a shard. So syncs overlap with messages in more ways
-/// than in a [ShardSimulation], and faults can be aimed at single messages. Clients work while faults happen. Then the
-/// faults end, each node has to reply, and everything that clients were told must fit into one order.
+/// One simulated run of one Raft group, whose state machines run without a shard. Syncs therefore overlap with
+/// messages in more ways than in a [ShardSimulation], and faults can target single messages.
+///
+/// Clients work while faults happen. After the faults end, each node must reply, and all replies to clients must fit
+/// one order.
 public final class RaftSimulation implements RaftWorkload.Nodes {
 
     private static final long FAULTS_NANOS = 5_000 * World.MILLI;
@@ -103,7 +105,7 @@ public final class RaftSimulation implements RaftWorkload.Nodes {
         return new RaftResult(seed, test, options.toString(), world.traceHash(), violations, verdicts);
     }
 
-    /// A run loses a node or a disk, not both, and neither unless two replicas are left then.
+    /// Schedules the operator's moves. A run loses a node or a disk, but not both, and only if two replicas remain.
     private void planMoves() {
         if (epochs != null) {
             boolean hasThree = epochs.latest().rules().replicas() == 3;
@@ -123,7 +125,7 @@ public final class RaftSimulation implements RaftWorkload.Nodes {
         }
     }
 
-    /// The nodes that have a replica in the end.
+    /// Returns the nodes that have a replica at the end of the run.
     private List<RaftNode> holders() {
         List<NodeId> replicas =
                 epochs == null ? members : epochs.latest().partitionMap().replicasOf(0);
@@ -131,7 +133,7 @@ public final class RaftSimulation implements RaftWorkload.Nodes {
     }
 
     private void start(RaftNode node) {
-        // What nodes take for the time of most clocks differs by this.
+        // The nodes' estimates of the majority's time differ by this offset.
         node.start(random.nextLong(-200, 200));
     }
 

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Clients of a Raft group are told only what fits into one order of all commands, whatever happens to nodes,
-/// disks and the network; and when that is over, everybody is served and all replicas are equal.
+/// Checks that the replies of a Raft group fit one order of all commands, under any faults of nodes, disks and the
+/// network. After the faults, every client must be served and all replicas must be equal.
 @Execution(ExecutionMode.CONCURRENT)
 class RaftSimulationTest {
 
@@ -26,7 +26,7 @@ class RaftSimulationTest {
         RaftSeeds.WITHOUT_SHARD.check();
     }
 
-    /// A replay of the log ended a later suspension.
+    /// In these seeds, replaying the log ended a suspension of the replica that had begun later.
     @ParameterizedTest
     @ValueSource(longs = {180_853, 202_599})
     void keepsItsPromisesInSeedsThatOnceBrokeThem(long seed) {
@@ -42,7 +42,8 @@ class RaftSimulationTest {
         }
     }
 
-    /// Within one term either rule is enough. `LateCommandsTest` shows why both are needed.
+    /// Switches off two safeguards, because within one term either of them is enough. `LateCommandsTest` shows why
+    /// both are needed.
     @Test
     void noticesWhenAResentCommandIsOvertaken() {
         Safeguards off = Safeguards.without(Safeguard.RUN_ONCE_PER_TERM, Safeguard.LOG_BEHIND_RESENT);

@@ -2,11 +2,11 @@ package io.murmur.sim.raft;
 
 import io.murmur.resp.Reply;
 
-/// Waits for answers.
+/// A simulated client that waits for replies.
 interface RaftWaiter {
 
     void answered(long id, Reply reply);
 
-    /// The answer did not come in time.
+    /// Called when the reply did not arrive in time.
     void gaveUp(long id, boolean mayHaveRun);
 }

@@ -25,10 +25,10 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The clients of one Raft group, and the checks of what they were told.
+/// Runs the clients of one Raft group and checks their replies.
 final class RaftWorkload {
 
-    // What the checkers count.
+    // The names of the checkers' counters.
     static final String LINEARIZABLE = "replies in linearizable histories";
     static final String UNDECIDED = "undecided histories";
     static final String OWN_KEYS = "replies for keys of one client";
@@ -67,7 +67,7 @@ final class RaftWorkload {
     private long numbers;
     private boolean isOver;
 
-    /// @param numbers its requests and connections are numbered from behind this one
+    /// @param numbers the number after which the ids of this workload's requests and connections begin
     RaftWorkload(World world, Nodes nodes, long seed, long numbers, List<String> violations, Verdicts verdicts) {
         this.world = world;
         this.nodes = nodes;
@@ -85,7 +85,7 @@ final class RaftWorkload {
         }
         counters.add(new RaftCounter(this));
         counters.add(new RaftCounter(this));
-        // Odd seeds have neither queue nor order checks, so those that once found a bug run as they did then.
+        // Odd seeds have no queue and no order checks, so that odd seeds which once found a bug keep their runs.
         if (seed % 2 == 0) {
             queue.act();
             for (int node = 0; node < nodes.count(); node++) {
@@ -98,7 +98,7 @@ final class RaftWorkload {
         isOver = true;
     }
 
-    /// Stops the clients, and reads through each node. After the faults all must reply, and know the same.
+    /// Stops the clients and reads through each node. After the faults, all nodes must reply with the same data.
     void finish() {
         stop();
         for (int place = 0; place < nodes.count(); place++) {
@@ -120,7 +120,7 @@ final class RaftWorkload {
         }
     }
 
-    /// Judges all that the clients were told.
+    /// Checks all replies that the clients received.
     ///
     /// @param replicas the rows of each replica at the end
     void judge(List<NavigableMap<Key, Row>> replicas) {
@@ -169,7 +169,8 @@ final class RaftWorkload {
         }
     }
 
-    /// What a client was told of keys that nobody else has used must follow from its own commands, in their order.
+    /// Checks a client's replies for keys that no other client uses. They must follow from the client's own
+    /// commands, in their order.
     void judgeOrder(List<Operation> operations) {
         NavigableMap<Key, Item> stored = new TreeMap<>();
         for (Operation operation : operations) {
@@ -204,7 +205,7 @@ final class RaftWorkload {
         }
     }
 
-    /// A checker has given so many verdicts.
+    /// Adds `count` to the number of cases that a checker has evaluated.
     void judged(String what, long count) {
         verdicts.add(what, count);
     }

@@ -21,12 +21,12 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/// Clients that append to shared keys under sequenced operation ids. They retry or settle an operation until it has a
-/// final reply, while delayed copies of it arrive at other nodes. Each acknowledged operation must appear exactly once
-/// and where its reply says, and each discarded one must not appear.
+/// Runs clients that append to shared keys under sequenced operation ids. A client retries or settles an operation
+/// until it has a final reply, while delayed copies of the operation arrive at other nodes. Each acknowledged
+/// operation must appear exactly once, at the position that its reply gives. A discarded operation must not appear.
 final class RetryWorkload {
 
-    /// The names of all keys begin like this.
+    /// The prefix of all keys of this workload.
     static final String FAMILY = "retried";
 
     static final String APPLIED = "sequenced operations that took effect";
@@ -38,7 +38,7 @@ final class RetryWorkload {
     private static final long PAUSE_NANOS_MAX = 80 * World.MILLI;
     private static final long DELAY_NANOS_MAX = 500 * World.MILLI;
 
-    /// @param keys the first one is in the group that keeps the reply
+    /// @param keys the keys to append to. The first key is in the group that stores the reply.
     private record Append(Sequenced id, String text, List<String> keys) {}
 
     private final ShardSimulation simulation;

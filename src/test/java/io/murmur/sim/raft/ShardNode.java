@@ -57,14 +57,14 @@ import org.jspecify.annotations.Nullable;
 /// A simulated node that runs the real [Shard], with its log and its checkpointer.
 final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimSteward.Shell {
 
-    /// Small, so that segments are released and used again many times in a run.
+    /// The size of a log segment. It is small, so that segments are released and reused many times in a run.
     private static final long SEGMENT_BYTES = 32 << 10;
 
     private static final int CHECKPOINT_MILLIS = 200;
     private static final long BACKGROUND_NANOS_MAX = 20 * World.MILLI;
 
     private static final CommandTable COMMANDS = CommandTables.ALL;
-    /// Short pages and early purges, so that a run has many of them.
+    /// Paxos settings with short pages and early purges, so that a run has many of both.
     private static final PaxosSettings PAXOS = new PaxosSettings(40, 300, 4);
 
     private final ShardSimulation simulation;
@@ -121,7 +121,7 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
     }
 
     private void open(SimProcess threads) {
-        // What nodes take for the time of most clocks differs by this.
+        // The nodes' estimates of the majority's time differ by this offset.
         long clockOffMillis = random.nextLong(-200, 200);
         var names = new RaftNames(_ -> "all", NodeId::toString);
         var supplies = new ShardSupplies(
@@ -169,13 +169,13 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
                 1 << 20);
     }
 
-    /// Like a real node, it lacks data until all its replicas vote again.
+    /// Returns whether the node lacks data. Like a real node, it does so until all its replicas vote again.
     boolean lacksData() {
         hasLostData &= shard == null || !shard.afterStart().isRebuilt() || (steward != null && !steward.knowsEpoch());
         return hasLostData;
     }
 
-    /// The shard has stopped the node. Only a power cut may cause that.
+    /// Handles the shard stopping the node. Only a power cut is allowed to cause that.
     private void stopped(String message) {
         if (message.contains(TornDisk.PowerCut.class.getSimpleName())) {
             simulation.verdicts.add(ShardSimulation.CUT_WRITES, 1);
@@ -187,12 +187,12 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
         }
     }
 
-    /// The power fails in the middle of one of the next writes or syncs of the log.
+    /// Makes the power fail in the middle of one of the next writes or syncs of the log.
     void cutPowerSoon() {
         disk.log().cutAfter(random.nextInt(6));
     }
 
-    /// Takes that back.
+    /// Cancels [#cutPowerSoon].
     void keepPower() {
         disk.log().heal();
     }
@@ -216,7 +216,7 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
         }
     }
 
-    /// Adds what the current process has done to the verdicts.
+    /// Adds the counters of the current process to the verdicts.
     void count() {
         RaftFigures all = figures.view().namespaces().get("all");
         if (process != null && shard != null && all != null) {
@@ -230,7 +230,7 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
         }
     }
 
-    /// Adds what all its processes have done in Paxos groups to the verdicts.
+    /// Adds the Paxos counters of all of this node's processes to the verdicts.
     void countRounds() {
         for (PaxosMeter.Event event : PaxosMeter.Event.values()) {
             simulation.verdicts.add(event.name(), rounds.of(event));
@@ -245,7 +245,7 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
         }
     }
 
-    /// The disk of the stopped node is replaced by a blank one, or by its backup.
+    /// Replaces the disk of the stopped node by a blank one, or by its backup.
     void loseDisk() {
         SimShardDisk kept = random.nextInt(4) > 0 ? backup : null;
         disk = kept != null ? kept : blankDisk();
@@ -263,7 +263,7 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
         }
     }
 
-    /// The rows of a group as of the last checkpoint.
+    /// Returns the rows of a group as of the last checkpoint.
     NavigableMap<Key, Row> rowsOf(GroupId group) {
         return disk.rows().rowsOf(group);
     }
@@ -300,7 +300,7 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
 
     @Override
     public Engine.Extension extension() {
-        // Tokens that do not follow the time show every fault of the counter.
+        // Tokens are made independent of the time, so that they expose every bug in the counter.
         LockCommands locks = new LockCommands(COMMANDS, Safeguards.without(Safeguard.TOKEN_FOLLOWS_TIME));
         return (commands, engine) -> {
             locks.addTo(commands, engine);

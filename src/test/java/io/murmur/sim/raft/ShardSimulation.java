@@ -38,12 +38,12 @@ import org.jspecify.annotations.Nullable;
 
 /// One run of real shards with three groups. Only threads, clocks, the network and the disk are simulated.
 ///
-/// 1. Clients work while faults happen. In every third seed an operator moves replicas, too.
-/// 2. Liveness, without moves: all nodes but one are healed, and that one stays broken. Each of the others must get a
-///    write into each group.
-/// 3. All faults end. Everything that clients were told must fit into one order, and replicas must be equal.
+/// 1. Clients work while faults happen. In every third seed, an operator also moves replicas.
+/// 2. Runs without moves check liveness. All nodes but one are healed, and that one stays broken. Each healthy node
+///    must complete a write in each group.
+/// 3. All faults end. All replies to clients must fit one order, and the replicas must be equal.
 ///
-/// The clients are those of a [RaftWorkload] or [PaxosWorkload] for each group, or else those of a [CommitWorkload].
+/// The clients come from a [RaftWorkload] or [PaxosWorkload] for each group, or else from a [CommitWorkload].
 final class ShardSimulation {
 
     // The situations that a run counts.
@@ -58,11 +58,12 @@ final class ShardSimulation {
     static final long FAULTS_NANOS = 4_000 * World.MILLI;
     private static final long QUIET_NANOS = 3_000 * World.MILLI;
 
-    /// Pauses and late messages of the first phase may take up half of this time.
+    /// The duration of the liveness phase. Pauses and late messages of the first phase may take up half of this
+    /// time.
     private static final long LIVENESS_NANOS = 10_000 * World.MILLI;
 
     private static final long MOVES_NANOS = 24_000 * World.MILLI;
-    /// A purge is postponed by as long as a replica has been away.
+    /// The time allowed for purges. A purge is postponed by the time for which a replica has been unreachable.
     private static final long PURGES_NANOS = 60_000 * World.MILLI;
 
     private static final long STEP_NANOS = 50 * World.MILLI;
@@ -71,7 +72,7 @@ final class ShardSimulation {
     private static final int PAXOS_SEEDS_PER_BUSY_RAFT = 16;
     private static final Partitions PARTITIONS = new Partitions(2);
 
-    /// Each workload has this many numbers for its requests.
+    /// The size of each workload's range of request ids.
     private static final long NUMBERS = 1_000_000;
 
     /// Two groups of a spread namespace, and one that shares its nodes with one of them.
@@ -162,9 +163,9 @@ final class ShardSimulation {
         return transactions != null;
     }
 
-    /// The replicas of each group.
+    /// Returns the replicas of each group.
     ///
-    /// @param formed null in a cluster without moves
+    /// @param formed the current epoch; null in a cluster without moves
     SortedMap<GroupId, Replicas> groupsOf(@Nullable FormedCluster formed) {
         List<PartitionMap.ReplicaSet> fixed = IntStream.range(0, PARTITIONS.count())
                 .mapToObj(home -> new PartitionMap.ReplicaSet(
@@ -194,7 +195,7 @@ final class ShardSimulation {
             registers.values().forEach(PaxosWorkload::finish);
             if (transactions != null) {
                 transactions.finish();
-                // Leaders take some seconds to drop the decisions that nobody has told them to forget.
+                // Leaders take some seconds to drop decisions for which they received no request to forget them.
                 world.runUntil(world.nanos() + QUIET_NANOS);
             }
             world.runUntil(world.nanos() + QUIET_NANOS);
@@ -252,13 +253,13 @@ final class ShardSimulation {
         }
     }
 
-    /// Does something to a random node at a random time.
+    /// Injects a fault into a random node at a random time.
     private void duringFaults(Consumer<ShardNode> fault) {
         ShardNode node = nodes.get(random.nextInt(nodes.size()));
         world.after(random.nextLong(FAULTS_NANOS), () -> fault.accept(node));
     }
 
-    /// Crashes a node or cuts it off, unless the time of faults is over.
+    /// Crashes a node or disconnects it, unless the period of faults is over.
     void strike(int place) {
         if (world.nanos() >= FAULTS_NANOS) {
             return;
@@ -290,8 +291,8 @@ final class ShardSimulation {
         });
     }
 
-    /// The broken node is down, frozen, or cut off from any of the others. A node that lacks data is no part of a
-    /// majority, so it is the broken one.
+    /// Checks that a majority makes progress while one node is broken: down, paused, or disconnected from any of
+    /// the others. A node that lacks data cannot be part of a majority, so it is chosen as the broken node.
     private void requireProgressOfMajority() {
         ShardNode outsider = nodes.stream()
                 .filter(ShardNode::lacksData)
@@ -331,7 +332,7 @@ final class ShardSimulation {
         broken = null;
     }
 
-    /// Writes until it is acknowledged.
+    /// Retries a write until it is acknowledged.
     private void write(RaftWorkload workload, int node, String name, Set<String> unserved) {
         unserved.add(name);
         long id = workload.nextNumber();
@@ -380,7 +381,7 @@ final class ShardSimulation {
         }
     }
 
-    /// The rows of each voter of a group.
+    /// Returns the rows of each voter of a group.
     private List<NavigableMap<Key, Row>> copiesOf(GroupId group) {
         Replicas replicas = groupsOf(epochs == null ? null : epochs.latest()).get(group);
         return Objects.requireNonNull(replicas).voters().stream()
@@ -410,7 +411,7 @@ final class ShardSimulation {
         return workloads.get(groups.indexOf(group));
     }
 
-    /// The workload that has sent a request.
+    /// Returns the workload that sent a request.
     RaftWorkload workloadOf(long id) {
         return workloads.get((int) (id / NUMBERS));
     }

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Real shards keep the promises of Raft groups under faults, and a healthy majority makes progress.
+/// Checks that real shards keep the guarantees of Raft groups under faults, and that a healthy majority makes
+/// progress.
 @Execution(ExecutionMode.CONCURRENT)
 final class ShardSimulationTest {
 

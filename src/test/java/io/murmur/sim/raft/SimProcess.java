@@ -21,14 +21,14 @@ final class SimProcess implements ShardLoop {
     private long blockedUntil;
     private long pausedUntil;
 
-    /// @param failed takes what a task throws
+    /// @param failed receives any exception that a task throws
     SimProcess(World world, SplittableRandom random, Consumer<RuntimeException> failed) {
         this.world = world;
         this.random = random;
         this.failed = failed;
     }
 
-    /// No task runs any more.
+    /// Ends the process. No further task runs.
     void end() {
         hasEnded = true;
     }
@@ -42,7 +42,7 @@ final class SimProcess implements ShardLoop {
         return world.nanos() < pausedUntil;
     }
 
-    /// The current task of the shard takes this long.
+    /// Makes the shard's current task take `nanos`.
     void block(long nanos) {
         blockedUntil = world.nanos() + nanos;
     }
@@ -78,7 +78,7 @@ final class SimProcess implements ShardLoop {
         isAwake = hasEnded;
     }
 
-    /// Another thread, which runs its tasks in order. Each takes a random time.
+    /// Returns another simulated thread, which runs its tasks in order. Each task takes a random time.
     Executor thread(long nanosMax) {
         ArrayDeque<Runnable> tasks = new ArrayDeque<>();
         return task -> {

@@ -25,20 +25,20 @@ import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The rows of a shard in memory, with the durability of RocksDB: a checkpoint is lost in a crash until it is flushed,
-/// unless the database has flushed it by itself. Everything else is synced at once.
+/// Keeps the rows of a shard in memory, with the durability of RocksDB. A crash may lose a checkpoint that has not
+/// been flushed, unless the database has flushed it on its own. All other writes are synced at once.
 final class SimRows implements StoredRows {
 
-    /// One of this many looks at a row finds it on the disk only.
+    /// One in this many row lookups finds the row only on disk.
     private static final int ON_DISK_EVERY = 20;
 
     /// A flush is due after this many rows.
     private static final int UNFLUSHED_ROWS_MAX = 30;
 
-    /// One of this many looks at a running flush finds it ended.
+    /// One in this many polls of a running flush finds it finished.
     private static final int FLUSH_ENDS_EVERY = 4;
 
-    /// All that is stored.
+    /// The complete stored content.
     private static final class Table {
         final Map<GroupId, NavigableMap<Key, Row>> rows = new TreeMap<>();
         final Map<GroupId, byte[]> states = new TreeMap<>();
@@ -70,7 +70,7 @@ final class SimRows implements StoredRows {
         this.random = random;
     }
 
-    /// Loses the checkpoints from a random one on that were not flushed.
+    /// Loses the unflushed checkpoints, starting at a random one.
     void crash() {
         writes.subList(random.nextInt(flushed, writes.size() + 1), writes.size())
                 .removeIf(write -> !write.isSynced());
@@ -79,7 +79,7 @@ final class SimRows implements StoredRows {
         writes.forEach(write -> write.change().accept(table));
     }
 
-    /// Another disk with the same content.
+    /// Returns another disk with the same content.
     SimRows copy() {
         SimRows copy = new SimRows(random.split());
         writes.forEach(write -> copy.apply(true, write.change()));

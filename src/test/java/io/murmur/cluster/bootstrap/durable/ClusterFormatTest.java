@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// The binary form of an epoch, which must never change.
+/// Tests the binary format of an epoch, which must never change.
 final class ClusterFormatTest {
 
     private static final NodeId A = new NodeId(0xA1);
@@ -28,7 +28,7 @@ final class ClusterFormatTest {
         assertEquals(formed, FormedCluster.decode(HexFormat.of().parseHex(golden)));
     }
 
-    /// These bytes are those of the releases that knew no later epoch.
+    /// These bytes were written by the releases that supported only the first epoch.
     @Test
     void storesTheFirstEpochAsEarlierVersionsDid() {
         assertGolden(

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// Whether a data directory contains the writes that others remember, judged by its list of starts.
+/// Tests how the list of a data directory's starts shows whether the directory contains the writes that other nodes
+/// remember.
 class DataDirectoryStartsTest {
 
     private static DataDirectoryStarts starts(DataDirectoryStarts before, long boot, long chain) {
@@ -32,8 +33,8 @@ class DataDirectoryStartsTest {
         assertFalse(DataDirectoryStarts.NONE.lack(2, 1), "nothing is known");
     }
 
-    /// The data directory was restored to 13 writes, grew to 20, and started again before another node could
-    /// report the missing ones.
+    /// The data directory was restored to 13 writes, grew to 20, and was started again before another node could
+    /// report the missing writes.
     @Test
     void lacksThemAlsoAfterLaterProgress() {
         DataDirectoryStarts original = starts(starts(DataDirectoryStarts.NONE, 1, 0), 2, 13);

@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// Which heartbeats a member accepts, and why it refuses others.
+/// Tests which heartbeats a member accepts, and why it refuses the others.
 class HeartbeatCheckTest {
 
     private static final NodeId A = new NodeId(0xA1);

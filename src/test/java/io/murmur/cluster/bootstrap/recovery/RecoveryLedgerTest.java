@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/// Node C has lost its disk for good. A recovery declares A and B the remaining members.
+/// In these tests, node C has permanently lost its disk. A recovery declares A and B the remaining members.
 class RecoveryLedgerTest {
 
     private static final ClusterId CLUSTER = new ClusterId(1, 2);
@@ -61,8 +61,9 @@ class RecoveryLedgerTest {
         assertTrue(withoutSafeguard.admits(C, 1));
     }
 
-    /// It was started with `--accept-loss`, so it drops what the others have seen deleted before it answers. So a node
-    /// comes back with any old disk or backup, whether the recovery names it or gave it up.
+    /// The node was started with `--accept-loss`, so before it serves, it drops the data that the other nodes have
+    /// seen deleted. A node can therefore return with any old disk or backup, whether the recovery lists it as
+    /// remaining or as lost.
     @Test
     void aDataDirectoryThatIsBeingFilledAdoptsTheRecovery() {
         RecoveryLedger a = ledger(A, FIRST);
@@ -120,7 +121,8 @@ class RecoveryLedgerTest {
         assertInstanceOf(Finding.Nothing.class, ledger(A, FIRST).hear(B, 1, foreign, false));
     }
 
-    /// A backup from before the recovery hears of it as news, however long ago it has ended.
+    /// A node that is restored from a backup older than the recovery treats the recovery as new, however long ago
+    /// it ended.
     @Test
     void aRecoveryFillsNoNodeThatHasLostDataAgain() {
         assertTrue(FIRST.fills(A, 1));

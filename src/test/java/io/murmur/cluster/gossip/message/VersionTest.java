@@ -8,8 +8,8 @@ import io.murmur.cluster.gossip.Reports;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// Versions of reports about one node have a total order. A process can always create a version newer than all
-/// it has heard of.
+/// Tests that the versions of one node's reports have a total order, and that a process can always create a version
+/// newer than all versions that it has received.
 class VersionTest {
 
     @Test

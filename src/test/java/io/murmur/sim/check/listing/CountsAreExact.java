@@ -4,7 +4,7 @@ import io.murmur.sim.Fact;
 import io.murmur.sim.History;
 import io.murmur.sim.check.Checker;
 
-/// After the faults and a read of all keys, every replica counts exactly the keys that show a value.
+/// Checks that, after the faults and a read of all keys, every replica counts exactly the keys that show a value.
 public final class CountsAreExact implements Checker {
 
     @Override

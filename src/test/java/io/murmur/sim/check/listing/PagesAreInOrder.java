@@ -7,8 +7,8 @@ import io.murmur.sim.Fact;
 import io.murmur.sim.History;
 import io.murmur.sim.check.Checker;
 
-/// At any time, a page holds only keys of its partition, in order, from the requested hash on. The start of the
-/// next page lies behind all of them, so that every scan ends.
+/// Checks that a page always holds only keys of its partition, in order, starting at the requested hash. The next
+/// page must start after all of these keys, so that every scan ends.
 public final class PagesAreInOrder implements Checker {
 
     @Override

@@ -13,12 +13,13 @@ import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Quorum reads and deletes stay deleted, for lists, at any time and under any faults. A page contains each key
-/// with a value that was acknowledged before the request for the page and has not been removed since. It
-/// contains no key whose values were all superseded by deletes that were acknowledged or purged before. This
-/// holds only where R + W > N.
+/// Checks that key listings agree with quorum reads, at any time and under any faults. This holds only if R + W > N.
 ///
-/// It judges by the events that were created, and ignores values that may or may not have been removed.
+/// - A page contains each key with a value that was acknowledged before the page was requested and has not been
+///   removed since.
+/// - A page contains no key whose values were all superseded by deletes that were acknowledged or purged before.
+///
+/// The checker uses the events that were created. It ignores values that may or may not have been removed.
 public final class PagesShowWhatReadsWould implements Checker {
 
     @Override
@@ -73,7 +74,8 @@ public final class PagesShowWhatReadsWould implements Checker {
                 .toList();
     }
 
-    /// The sibling that an event created; null if there is none, which happens only with a safeguard off.
+    /// Returns the sibling that an event created. Returns null if there is none, which happens only with a
+    /// safeguard off.
     private static @Nullable Sibling own(History.Creating creating) {
         return creating.object().siblings().stream()
                 .filter(sibling -> sibling.dot().equals(creating.dot()))
@@ -96,8 +98,8 @@ public final class PagesShowWhatReadsWould implements Checker {
         return own != null && own.isValue();
     }
 
-    /// Retries are merged into the first event of their operation, so an event that removes one of them removes
-    /// all.
+    /// Returns whether `other` may end the life of these events. Retries are merged into the first event of their
+    /// operation, so an event that removes one of them removes all.
     private static boolean mayEnd(History.Creating other, List<History.Creating> creations) {
         return !isEndless(other) && creations.stream().anyMatch(creating -> isAbout(other, creating.dot()));
     }
@@ -111,7 +113,8 @@ public final class PagesShowWhatReadsWould implements Checker {
                 || (about != null && about.covers(dot));
     }
 
-    /// Uses what a delete knew when it was created, since the answer to its retry may include more.
+    /// Returns whether the page must not contain the key. It uses the context that a delete had when it was
+    /// created, because the reply to a retry of the delete may include more.
     private static boolean mustNotShow(History history, Fact.Page page, Key key) {
         VersionVector purged = history.purgedBefore(key, page.startNanos());
         List<History.Creating> deletes = history.operations().stream()

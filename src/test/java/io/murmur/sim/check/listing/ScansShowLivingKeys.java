@@ -6,8 +6,8 @@ import io.murmur.sim.History;
 import io.murmur.sim.check.Checker;
 import java.util.List;
 
-/// After the faults and a read of all keys, a scan through any node lists exactly the keys that show a value,
-/// each once and in order.
+/// Checks that, after the faults and a read of all keys, a scan through any node lists exactly the keys that show a
+/// value. Each key must appear once and in order.
 public final class ScansShowLivingKeys implements Checker {
 
     @Override

@@ -16,20 +16,19 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/// Checks HyperLogLogs against quorum reads, superseding writes, conflicts, and deletes stay deleted. It uses
+/// Checks that HyperLogLogs keep the guarantees for quorum reads, superseding writes, conflicts and deletes. It uses
 /// only the times at which operations began and ended.
 ///
-/// - An element whose addition was acknowledged is counted, unless a later or concurrent write may have removed
-///   it.
-/// - An element whose key was deleted or set is not counted. Exceptions are an element that was added again,
-///   and an addition under way at that time, which may have merged in what it knew.
-/// - No answer says that a counted element is new, or that a removed one was counted.
+/// - An element whose addition was acknowledged is counted, unless a later or concurrent write may have removed it.
+/// - An element whose key was deleted or set is not counted. One exception is an element that was added again. The
+///   other is an addition in progress at that time, which may have merged in the elements that it knew.
+/// - No reply says that a counted element is new, or that a removed element was counted.
 ///
-/// There are few elements, and each has a register of its own, so the registers show which elements are
-/// counted. The checker does not see events, so it allows every result that concurrent operations may have.
+/// There are few elements, and each has its own register, so the registers show which elements are counted. The
+/// checker does not see events, so it allows every result that concurrent operations may have.
 public final class AdditionsAreCounted implements Checker {
 
-    /// How many elements there are.
+    /// The number of distinct elements.
     public static final int NAMES = 8;
 
     private static final List<HyperLogLog> SINGLE_ELEMENTS = IntStream.range(0, NAMES)
@@ -39,16 +38,16 @@ public final class AdditionsAreCounted implements Checker {
     private final ConflictRule rule;
     private final boolean clocksAreRight;
 
-    /// A checker of one run.
+    /// Creates a checker for one run.
     ///
-    /// @param rule of the namespace: which plain value is shown next to additions
+    /// @param rule the namespace's conflict rule, which decides which plain value is shown next to additions
     /// @param clocksAreRight whether timestamps tell which of two additions was first
     public AdditionsAreCounted(ConflictRule rule, boolean clocksAreRight) {
         this.rule = rule;
         this.clocksAreRight = clocksAreRight;
     }
 
-    /// The bytes of an element.
+    /// Returns the bytes of an element.
     public static byte[] nameOf(int name) {
         return ("element " + name).getBytes(StandardCharsets.ISO_8859_1);
     }
@@ -85,7 +84,7 @@ public final class AdditionsAreCounted implements Checker {
             return change.mutation() instanceof Mutation.Set || change.mutation() instanceof Mutation.Delete;
         }
 
-        /// Whether it had taken its full effect before `later` began.
+        /// Returns whether this write had taken full effect before `later` began.
         boolean isOverBefore(History.Operation later) {
             return change.isOver() && operation().endedBefore(later);
         }
@@ -172,10 +171,10 @@ public final class AdditionsAreCounted implements Checker {
             history.violate(what + " in " + by + "; of " + writes);
         }
 
-        /// Whether the element was added and acknowledged before, and no write that may have known it removed
-        /// it or let it expire.
+        /// Returns whether the element's addition was acknowledged earlier, and no write that may have known
+        /// the addition removed the element or let it expire.
         ///
-        /// @param longBefore whether the addition must have ended in an earlier millisecond, since timestamps
+        /// @param longBefore whether the addition must have ended in an earlier millisecond, because timestamps
         ///     within one millisecond do not tell the order
         private boolean mustBeCounted(int name, boolean longBefore) {
             return writes.stream()
@@ -196,7 +195,7 @@ public final class AdditionsAreCounted implements Checker {
                     && !write.isOverBefore(add.operation());
         }
 
-        /// Whether no expiry was set, or one acknowledged command removed every expiry in time.
+        /// Returns whether no expiry was set, or one acknowledged command removed every expiry in time.
         private boolean hasNoExpiry() {
             List<Write> ends = writes.stream()
                     .filter(write -> !write.isAddition()
@@ -222,7 +221,7 @@ public final class AdditionsAreCounted implements Checker {
             return writes.stream().anyMatch(removal -> hasRemoved(removal, name));
         }
 
-        /// Whether this write removed the element, and no concurrent addition can have kept it.
+        /// Returns whether this write removed the element, and no concurrent addition can have kept it.
         private boolean hasRemoved(Write removal, int name) {
             return removal.isOfWholeKey()
                     && removal.operation().isPlain()

@@ -102,7 +102,7 @@ class AdditionsAreCountedTest {
         assertEquals(0, breaches(1));
     }
 
-    /// The addition may have merged in what it knew before the delete reached its replica.
+    /// The addition may have merged in the elements that it knew before the delete reached its replica.
     @Test
     void acceptsDeletedElementKeptByConcurrentAddition() {
         add(1, 1);

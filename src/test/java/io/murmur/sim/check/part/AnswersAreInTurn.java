@@ -17,20 +17,21 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// While all nodes can reach each other, the answers to writes of one key are those of writes carried out one
-/// after the other. Of two increments, exactly one includes the other. Two clients are not both told that they
-/// deleted the key, added the same element or removed it, unless a write in between may have made that possible
-/// again.
+/// Checks that, while all nodes can reach each other, the replies to the writes of one key match a serial execution
+/// of those writes.
 ///
-/// It uses only the times at which operations began and ended. Element changes are checked where a command
-/// names a single element.
+/// - Of two increments, exactly one includes the other.
+/// - Two clients are never both told that they deleted the key, added the same element or removed the same element,
+///   unless a write in between may have made that possible again.
+///
+/// The checker uses only the times at which operations began and ended. It checks element changes only for commands
+/// that name a single element.
 public final class AnswersAreInTurn implements Checker {
 
     private final long lagNanos;
 
-    /// @param lagNanos how long after its answer a write may reach the replica that carries out these commands; 0
-    /// unless
-    ///     the namespace is passive
+    /// @param lagNanos how long after its reply a write may reach the replica that executes these commands; 0
+    ///     unless the namespace is passive
     public AnswersAreInTurn(long lagNanos) {
         this.lagNanos = lagNanos;
     }
@@ -86,7 +87,7 @@ public final class AnswersAreInTurn implements Checker {
         };
     }
 
-    /// What an increment adds to: an element, or the key itself.
+    /// Returns the target of an increment: an element, or the key itself.
     private static Object elementOf(Mutation mutation) {
         return switch (mutation) {
             case AddToElement add -> add.element();
@@ -95,7 +96,7 @@ public final class AnswersAreInTurn implements Checker {
         };
     }
 
-    /// The one element that a mutation changes; null if it changes none, or several.
+    /// Returns the single element that a mutation changes, or null if it changes none or several.
     private static @Nullable Element only(Mutation mutation) {
         return mutation instanceof ElementChange some && some.names().size() == 1
                 ? new Element(some.type(), some.names().getFirst())
@@ -117,14 +118,14 @@ public final class AnswersAreInTurn implements Checker {
         return element != null && element.equals(only(other));
     }
 
-    /// Whether the answer says that the write changed something.
+    /// Returns whether the reply says that the write changed something.
     private static boolean reportsChange(Fact.Told told) {
         return told.put().mutation() instanceof Mutation.Delete
                 ? told.outcome().existed()
                 : told.outcome().number() > 0;
     }
 
-    /// Whether a write may have taken effect between the two.
+    /// Returns whether `write` may have taken effect between the other two writes.
     private boolean isBetween(Fact.Sent write, Fact.Told one, Fact.Told other) {
         History.Operation operation = write.operation();
         return operation != one.operation()
@@ -141,17 +142,18 @@ public final class AnswersAreInTurn implements Checker {
                         || setsExpiry(write.put().mutation()));
     }
 
-    /// A write with an unknown result, or one that was retried, may take effect at any later time.
+    /// Returns whether the operation may take effect after `nanos`. A write that has an unknown outcome or was
+    /// retried may take effect at any later time.
     private boolean mayEndAfter(History.Operation operation, long nanos) {
         return operation.acknowledged() == null || operation.isRepeated() || operation.endNanos() + lagNanos >= nanos;
     }
 
-    /// The expiry that it set may have passed at any later time.
+    /// Returns whether the mutation sets an expiry, which may then pass at any later time.
     private static boolean setsExpiry(Mutation mutation) {
         return mutation.end() != Lifetime.PLAIN && mutation.end() != Lifetime.KEPT;
     }
 
-    /// Whether the same answer is possible again after this write.
+    /// Returns whether the same reply is possible again after this write.
     private static boolean undoes(Fact.Sent write, Mutation said) {
         Predicate<Mutation> undoes = switch (said) {
             case Mutation.Delete _ -> by -> !(by instanceof Mutation.Delete);

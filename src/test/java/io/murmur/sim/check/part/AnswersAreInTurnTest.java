@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Histories of one key that the checker must reject, and others that it must accept.
+/// Tests the checker with histories of one key. It must reject some of them and accept the others.
 class AnswersAreInTurnTest {
 
     private static final Key KEY = Key.of("k");

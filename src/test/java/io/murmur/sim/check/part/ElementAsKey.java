@@ -12,10 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Converts objects to what they hold of one element, as if that element were a key of its own. So one checker
-/// serves both.
+/// Reduces an object to one of its elements, as if that element were a separate key. This lets one checker handle
+/// both keys and elements.
 ///
-/// @param element null for the key itself
+/// @param element the element; null for the key itself
 record ElementAsKey(@Nullable Element element) {
 
     StoredObject in(StoredObject object) {

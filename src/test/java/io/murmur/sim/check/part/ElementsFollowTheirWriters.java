@@ -18,14 +18,14 @@ import io.murmur.sim.World;
 import io.murmur.sim.check.Checker;
 import java.util.List;
 
-/// Checks elements of collections against quorum reads, superseding writes and conflicts. It uses only the
-/// times at which operations began and ended.
+/// Checks that elements of collections keep the guarantees for quorum reads, superseding writes and conflicts. It
+/// uses only the times at which operations began and ended.
 ///
-/// - An element that was put and acknowledged is shown, unless a later or concurrent write may have removed it.
+/// - An element whose put was acknowledged is shown, unless a later or concurrent write may have removed it.
 /// - An element that was removed and not put again is not shown.
 /// - A field does not show a value that an acknowledged write replaced.
-/// - No answer denies that an existing element exists, unless it was put again at the same time. An answer may
-///   count a removed element, since the coordinating replica may not have received the removal yet.
+/// - No reply says that an existing element is missing, unless the element was put again at the same time. A reply
+///   may count a removed element, because the coordinating replica may not have received the removal yet.
 ///
 /// The checker does not see events, so it allows every result that concurrent operations may have.
 public final class ElementsFollowTheirWriters implements Checker {
@@ -132,9 +132,9 @@ public final class ElementsFollowTheirWriters implements Checker {
             return World.wallMillis(put.operation().endNanos()) < World.wallMillis(by.startNanos());
         }
 
-        /// Whether another put of the element was under way at the same time, even if it began earlier (seed
-        /// 3,020,353). The element then has the timestamp of that put, which does not show that the element
-        /// existed before.
+        /// Returns whether another put of the element was in progress at the same time, even if it began
+        /// earlier (seed 3,020,353). The element then has the timestamp of that put, which does not show that
+        /// the element existed before.
         private boolean mayBeRenewed(History.Change put, Value name) {
             return changes.stream()
                     .anyMatch(change -> !change.equals(put)
@@ -145,7 +145,8 @@ public final class ElementsFollowTheirWriters implements Checker {
                             && change.operation().startNanos() < by.endNanos());
         }
 
-        /// A refusal because of the type is wrong if an acknowledged element must still exist.
+        /// Checks a refusal because of the key's type. The refusal is wrong if an acknowledged element must
+        /// still exist.
         void refusal(History history) {
             history.judged("ElementsFollowTheirWriters.refusals");
             for (History.Change change : changes) {
@@ -160,8 +161,8 @@ public final class ElementsFollowTheirWriters implements Checker {
             history.violate(what + " of " + change + " for " + by + "; of " + changes);
         }
 
-        /// Whether the element was put and acknowledged before, and no write that may have known it removed it
-        /// or let it expire.
+        /// Returns whether the element's put was acknowledged earlier, and no write that may have known the put
+        /// removed the element or let it expire.
         private boolean mustBeThere(History.Change put, Value name) {
             return puts(put.mutation(), name)
                     && put.isAcknowledged()
@@ -170,7 +171,7 @@ public final class ElementsFollowTheirWriters implements Checker {
                     && hasNoExpiry();
         }
 
-        /// An increment of an element also creates it.
+        /// Returns whether the mutation puts the element. An increment of an element also creates it.
         private static boolean puts(Mutation mutation, Value name) {
             return mutation instanceof ElementChange elements
                     && !(elements instanceof RemoveElements)
@@ -190,7 +191,7 @@ public final class ElementsFollowTheirWriters implements Checker {
                     && !(change.isOver() && change.operation().endedBefore(put.operation()));
         }
 
-        /// Whether no expiry was set, or one acknowledged command removed every expiry in time.
+        /// Returns whether no expiry was set, or one acknowledged command removed every expiry in time.
         private boolean hasNoExpiry() {
             List<History.Change> ends = changes.stream()
                     .filter(change -> change.mutation() instanceof Mutation.Expire)
@@ -212,7 +213,7 @@ public final class ElementsFollowTheirWriters implements Checker {
                                             > World.wallMillis(last.operation().endNanos()));
         }
 
-        /// Whether it was removed after the last time that it was put.
+        /// Returns whether the element was removed after it was last put.
         private boolean mustBeGone(Value name) {
             return changes.stream().anyMatch(removal -> isRemoved(removal, name));
         }

@@ -137,8 +137,8 @@ class ElementsFollowTheirWritersTest {
         assertEquals(1, breaches(2));
     }
 
-    /// The element has the timestamp of the third put, which is later than the start of the second and replaced
-    /// the first.
+    /// The third put replaced the first, so the element has the timestamp of the third put. That timestamp is later
+    /// than the start of the second put.
     @Test
     void acceptsAnswerNewIfElementWasPutAgainMeanwhile() {
         change(1, PUT);

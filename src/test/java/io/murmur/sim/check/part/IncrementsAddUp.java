@@ -15,16 +15,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/// Quorum reads, conflicts and at most once, for counters. A read, and the answer to an increment, includes
-/// every increment that was acknowledged before it began and that no write has superseded. A read includes no
-/// increment twice, and none that was superseded.
+/// Checks that counters keep the guarantees for quorum reads, conflicts and at-most-once execution. A read, and the
+/// reply to an increment, must include every increment that was acknowledged before it began and that no write has
+/// superseded. A read must include no increment twice, and no superseded increment.
 ///
-/// Each increment of a key is a different power of two, so a sum shows which increments it includes. An
-/// increment that was carried out again has two events. It may count as long as one of them is not superseded.
-/// An increment expires with its key, but not by an expiry that had passed before the increment began and was
-/// known by then.
+/// Each increment of a key is a different power of two, so a sum shows which increments it includes. An increment
+/// that was executed again has two events. It may count as long as one of them is not superseded. An increment
+/// expires with its key, except by an expiry that had passed and was known before the increment began.
 ///
-/// An element of a hash is checked as if it were a key of its own ([ElementAsKey]).
+/// An element of a hash is checked as if it were a separate key ([ElementAsKey]).
 public final class IncrementsAddUp implements Checker {
 
     @Override
@@ -137,8 +136,8 @@ public final class IncrementsAddUp implements Checker {
                     && !mayHaveEnded(increment, isThere ? seen.siblings() : created());
         }
 
-        /// Whether it was acknowledged, and no event of a try that began before the end of `by` superseded one
-        /// of its events.
+        /// Returns whether the increment was acknowledged and none of its events was superseded by an attempt
+        /// that began before `by` ended.
         private boolean isUnsuperseded(History.Increment increment, History.Operation by, boolean clientsOnly) {
             if (increment.operation().acknowledged() == null) {
                 return false;
@@ -153,8 +152,9 @@ public final class IncrementsAddUp implements Checker {
                     .noneMatch(event -> others.stream().anyMatch(later -> supersedes(later, event.dot())));
         }
 
-        /// Whether one of the siblings has an expiry that could apply to the increment: one that had not passed
-        /// when the increment began, or that its replica need not have known.
+        /// Returns whether one of the siblings has an expiry that could apply to the increment. An expiry could
+        /// apply if it had not passed when the increment began, or if the increment's replica need not have
+        /// known it.
         private boolean mayHaveEnded(History.Increment increment, List<Sibling> ends) {
             History.Operation added = increment.operation();
             long began = World.wallMillis(added.startNanos());
@@ -192,7 +192,7 @@ public final class IncrementsAddUp implements Checker {
                     .toList();
         }
 
-        /// Whether an event knew an increment and does not include it.
+        /// Returns whether an event knew an increment and does not include it.
         private static boolean supersedes(History.Creating later, Dot increment) {
             StoredObject object = later.object();
             return object.context().covers(increment) && !counts(object, increment);

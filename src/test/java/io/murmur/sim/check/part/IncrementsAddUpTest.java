@@ -43,7 +43,7 @@ class IncrementsAddUpTest {
         return new OperationId(7, number);
     }
 
-    /// What a replica holds when A has added `total` by its event `counter`.
+    /// Returns a replica's object after A has added `total`, up to its event `counter`.
     private static StoredObject counter(long counter, long total) {
         Sibling sibling = new Sibling(a(counter), counter, id(counter), null, null, new Amount(total, 1, 0));
         return StoredObject.of(VersionVector.of(a(counter)), List.of(sibling));
@@ -135,7 +135,7 @@ class IncrementsAddUpTest {
     private static final Element FIELD = new Element(KeyType.HASH, Value.of("f"));
     private static final Element OTHER = new Element(KeyType.HASH, Value.of("g"));
 
-    /// What a replica holds when A has added `total` to a field by its event `counter`.
+    /// Returns a replica's sibling after A has added `total` to a field, up to its event `counter`.
     private static Sibling inField(Element field, long counter, long total) {
         var added = new CountedElement(field, new Amount(total, 1, 0));
         return new Sibling(a(counter), counter, id(counter), null, null, added);

@@ -7,8 +7,8 @@ import io.murmur.sim.History;
 import io.murmur.sim.check.Checker;
 import java.util.List;
 
-/// At every moment, a replica that counts an event as applied holds the event or one that superseded it, unless
-/// the event is lost on all nodes. Purges and sessions depend on that.
+/// Checks that a replica which counts an event as applied holds that event or one that superseded it, unless the
+/// event is lost on all nodes. This must hold at every moment, because purges and sessions depend on it.
 public final class ClocksTellTheTruth implements Checker {
 
     @Override

@@ -4,7 +4,8 @@ import io.murmur.sim.Fact;
 import io.murmur.sim.History;
 import io.murmur.sim.check.Checker;
 
-/// In the end each replica knows every counter that it has assigned to be applied or void, without a gap.
+/// Checks that, at the end of a run, each replica knows every counter that it has assigned as either applied or void,
+/// without a gap.
 public final class CountersAreAccountedFor implements Checker {
 
     @Override

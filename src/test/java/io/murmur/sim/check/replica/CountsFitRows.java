@@ -4,8 +4,8 @@ import io.murmur.sim.Fact;
 import io.murmur.sim.History;
 import io.murmur.sim.check.Checker;
 
-/// After any faults, and even if a node may not answer, the number of live keys that it counted equals the
-/// number of its live rows.
+/// Checks that a node's count of live keys equals the number of its live rows. This must hold after any faults, even
+/// on a node that may not serve requests.
 public final class CountsFitRows implements Checker {
 
     @Override

@@ -4,9 +4,9 @@ import io.murmur.sim.Fact;
 import io.murmur.sim.History;
 import io.murmur.sim.check.Checker;
 
-/// Some time after the faults no replica keeps a deleted key, even if a data directory was lost with events
-/// that no other node had received. This does not hold with wrong clocks: a delete with a timestamp in the
-/// future stays until that time.
+/// Checks that no replica keeps a deleted key some time after the faults. This holds even if a data directory was
+/// lost with events that no other node had received. It does not hold with wrong clocks, because a delete with a
+/// timestamp in the future stays until that time.
 public final class DeletesAreForgotten implements Checker {
 
     @Override

@@ -147,7 +147,7 @@ class ReplicaCheckersTest {
         assertEquals(1, breachesAt(write(new Outcome.Written(CausalPast.of(EVENT), true)), 0, EVENT, EVENT, EVENT));
     }
 
-    /// The supersede round gives a write a second event. Its answer covers both.
+    /// The supersede round gives a write a second event. The reply to the write covers both events.
     @Test
     void requiresBothEventsOfWrite() {
         created(1);

@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/// After the faults and a read of all keys, every replica holds the same bytes of a key, or none holds any.
+/// Checks that, after the faults and a read of all keys, all replicas of a key hold the same bytes or all hold
+/// nothing.
 public final class ReplicasAreEqual implements Checker {
 
     @Override

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/// Convergence: some time after the faults, without any read or write of a client, every replica holds the same
-/// bytes of a key and has applied the same dots of a partition.
+/// Checks convergence. Some time after the faults, without any client read or write, all replicas must hold the same
+/// bytes for a key and must have applied the same dots of a partition.
 public final class ReplicasConverge implements Checker {
 
     @Override

@@ -6,7 +6,7 @@ import io.murmur.sim.History;
 import io.murmur.sim.check.Checker;
 import java.util.List;
 
-/// Durability: when a write was answered, the disks of W replicas held its event.
+/// Checks durability: when a write is acknowledged, the disks of W replicas must hold its event.
 public final class SyncedBeforeAnswer implements Checker {
 
     @Override

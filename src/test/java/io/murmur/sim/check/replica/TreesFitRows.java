@@ -4,8 +4,8 @@ import io.murmur.sim.Fact;
 import io.murmur.sim.History;
 import io.murmur.sim.check.Checker;
 
-/// A replica updates its Merkle tree with each change. Even after crashes, it equals the tree built from the
-/// rows.
+/// Checks that a replica's Merkle tree, which is updated with each change, equals the tree built from the rows. This
+/// must hold even after crashes.
 public final class TreesFitRows implements Checker {
 
     @Override

@@ -1,5 +1,4 @@
-/// The checkers of what replicas hold on their disks. Those of what clients are shown are in the parent
-/// package.
+/// Checkers of the data on the replicas' disks. The checkers of the replies to clients are in the parent package.
 @NullMarked
 package io.murmur.sim.check.replica;
 
