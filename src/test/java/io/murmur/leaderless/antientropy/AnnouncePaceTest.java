@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Announcements get rare where everybody agrees, and only there.
+/// Tests that announcements become less frequent only while all replicas agree.
 final class AnnouncePaceTest {
 
     private static final NodeId A = new NodeId(1);
@@ -29,7 +29,7 @@ final class AnnouncePaceTest {
         return new Now(millis * 1_000_000, 0);
     }
 
-    /// At which seconds one was due.
+    /// Returns the seconds at which an announcement was due.
     private List<Long> turnsUntil(long seconds) {
         List<Long> turns = new ArrayList<>();
         for (; millis <= seconds * 1_000; millis += TICK_MILLIS) {

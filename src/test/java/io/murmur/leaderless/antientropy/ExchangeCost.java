@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 
-/// What an exchange costs: two nodes with a million keys in memory that differ in a known number of keys.
-/// Prints frames and bytes between them until they agree, everything but the objects themselves, and what a
-/// tree costs per write.
+/// Measures the cost of an anti-entropy exchange between two nodes that hold a million keys in memory and differ in a
+/// known number of keys. Prints the frames and bytes sent until the nodes agree, not counting the objects themselves.
+/// Also prints the cost of a Merkle tree per write.
 public final class ExchangeCost {
 
     private static final NodeId A = new NodeId(0xA);
     private static final NodeId B = new NodeId(0xB);
-    /// B is the last: what B wrote B does not miss.
+    /// The writers. B is the last one, because B cannot miss its own writes.
     private static final List<ActorId> WRITERS =
             List.of(new ActorId(A, 1), new ActorId(new NodeId(0xC), 1), new ActorId(B, 1));
     private static final Value VALUE = Value.of("v".repeat(100));
@@ -104,7 +104,7 @@ public final class ExchangeCost {
         measure(differing, "lost");
     }
 
-    /// What passes between them until the announcement that finds them equal, without the announcements.
+    /// Measures the traffic until an announcement finds the nodes equal. Announcements are not counted.
     private void measure(int differing, String why) {
         dialogue.forgetCounts();
         int before = b.notices().size();

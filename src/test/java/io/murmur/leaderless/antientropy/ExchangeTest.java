@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Exchanges between two nodes that differ in a known number of keys: they end, and end equal.
+/// Tests that exchanges between two nodes that differ in a known number of keys terminate and leave the nodes equal.
 class ExchangeTest {
 
     private static final NodeId A = new NodeId(0xA);
@@ -122,7 +122,7 @@ class ExchangeTest {
         assertTrue(become(MINUTES));
     }
 
-    /// Only the last of many events of a key lives; the others are adopted with it.
+    /// Only the last of a key's many events is live. The earlier events are adopted together with it.
     @Test
     void supersededEventsAreAdoptedWithoutBeingSent() {
         writeBoth(0, 100);
@@ -165,7 +165,8 @@ class ExchangeTest {
         assertTrue(become(20_000));
     }
 
-    /// An event whose row cannot be read stays missing: nobody may take it for superseded. The others come.
+    /// An event whose row cannot be read stays missing, and must not be treated as superseded. The other events
+    /// arrive.
     @Test
     void whatThePeerCannotReadStaysMissing() {
         writeBoth(0, 100);
@@ -177,8 +178,8 @@ class ExchangeTest {
         assertTrue(become(MINUTES));
     }
 
-    /// Seed 252 of the simulation: what this node refused to store was adopted all the same. The other partitions do
-    /// not wait for it.
+    /// Regression test for simulation seed 252, in which a node adopted an event that it had refused to store. The
+    /// other partitions do not wait for that event.
     @Test
     void whatCannotBeStoredIsNotAdopted() {
         writeBoth(0, 100);
@@ -198,7 +199,7 @@ class ExchangeTest {
         return b.hasApplied(a.rowOf(key(number)).siblings().getFirst().dot(), key(number));
     }
 
-    /// The second write superseded the first, and could not be stored.
+    /// The second write supersedes the first one, but cannot be stored.
     @Test
     void whatSupersededAnEventIsStoredBeforeTheEventIsAdopted() {
         assertFalse(adoptsWithoutStoring(Safeguards.ALL));
@@ -216,7 +217,7 @@ class ExchangeTest {
         return b.hasApplied(first, key(0));
     }
 
-    /// Every other event of one key reached both: more gaps than are looked through, or adopted, at once.
+    /// Every second event of one key reaches both nodes. This leaves more gaps than one round can scan or adopt.
     @Test
     void aClockOfManyGapsIsCaughtUpWith() {
         Key key = key(0);
@@ -240,7 +241,7 @@ class ExchangeTest {
         assertTrue(become(MINUTES));
     }
 
-    /// While writes are on their way both ways all the time, what is lost is found all the same.
+    /// Lost rows are found even if writes are in flight in both directions all the time.
     @Test
     void findsLostRowsWhileClocksNeverAgree() {
         start(new ExchangeSettings(1_000, 500, 500, 4, 4096, 1 << 20, 5_000, 64, 256, Safeguards.ALL));

@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/// With how many replicas a node catches up before a move goes on.
+/// Tests how many replicas a node must catch up with before a move continues.
 class FillMachineTest {
 
     private static final NodeId A = new NodeId(0xA);
@@ -45,7 +45,8 @@ class FillMachineTest {
                         .caughtUp());
     }
 
-    /// With W = 1 it needs both others. It has caught up with C when B, which never answered, is declared lost.
+    /// With W = 1 the node needs both other replicas. It has caught up with C when B, which never replied, is
+    /// declared lost.
     @Test
     void goesOnWhenTheOneThatItStillNeedsIsDeclaredLost() {
         ClusterState cluster = inJointStage(node -> !node.equals(B));
@@ -57,7 +58,7 @@ class FillMachineTest {
         assertEquals(Map.of(0, 3L), machine.caughtUp());
     }
 
-    /// Answers all questions as nodes do that hold nothing.
+    /// Runs the machine, and replies to all its requests as an empty node would.
     private static void run(FillMachine machine, FillMachine.Input input, ClusterState cluster) {
         RecordedOutputs<ExchangeNotice> out = new RecordedOutputs<>();
         machine.on(input, cluster, new Now(0, 0), out);

@@ -57,8 +57,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A node with its replicas in memory: the real lane, surveyor, responder and exchange machine over rows in a
-/// map.
+/// A node with in-memory replicas. It runs the real lane, surveyor, responder and exchange machine on rows in a map.
 public final class ModelNode implements Holdings {
 
     private static final Namespaces NAMESPACES = new Namespaces(TestNamespace.active("default", 2, 2), List.of());
@@ -88,7 +87,7 @@ public final class ModelNode implements Holdings {
     private long operations;
     private long changes;
 
-    /// An empty node.
+    /// Creates an empty node.
     public ModelNode(NodeId id, NodeId peer, Partitions partitions, ExchangeSettings settings) {
         this(new ActorId(id, 1), peer, partitions, settings);
     }
@@ -105,14 +104,14 @@ public final class ModelNode implements Holdings {
         this.machine = new ExchangeMachine(cluster, settings, new DialogueTable(id.bits()));
     }
 
-    /// Its partitions have one more replica, which cannot be reached.
+    /// Adds an unreachable replica to each partition.
     void misses(NodeId third) {
         List<NodeId> nodes = Stream.concat(cluster.partitionMap().nodes().stream(), Stream.of(third))
                 .toList();
         cluster = TestCluster.of(id, Planner.first(nodes, partitions, nodes.size()), node -> !node.equals(third));
     }
 
-    /// The same data directory under its next incarnation.
+    /// Returns a node with the same data directory and the next incarnation.
     ModelNode reborn(NodeId peer, ExchangeSettings settings) {
         ActorId now = new ActorId(id, lane.self().incarnation() + 1);
         ModelNode reborn = new ModelNode(now, peer, partitions, settings);
@@ -126,12 +125,12 @@ public final class ModelNode implements Holdings {
         return reborn;
     }
 
-    /// Says that it lost data, and needs so many others to be whole.
+    /// Marks this node as having lost data. It needs `sources` other replicas to rebuild.
     void needs(int sources) {
         sourcesNeeded = sources;
     }
 
-    /// Takes counters of itself for skipped.
+    /// Marks a range of this node's own counters as void.
     void voidOwn(int partition, long from, long to) {
         var gap = new ReplicaEvent.GapVoided(partition, lane.self(), from, to);
         evolve(new Recorded(gap, null, true));
@@ -149,7 +148,7 @@ public final class ModelNode implements Holdings {
         return notices;
     }
 
-    /// What this node says in turn.
+    /// Handles a message and returns this node's outputs.
     public List<Output<ExchangeNotice>> on(NodeId from, Message message, Now now) {
         return switch (message) {
             case SyncMessage.Announced announced -> step(new ExchangeInput.Announced(from, announced), now);
@@ -208,7 +207,7 @@ public final class ModelNode implements Holdings {
         return outputs;
     }
 
-    /// A write of `writer`, as it reached this node.
+    /// Applies a write of `writer` that has reached this node.
     public void write(ActorId writer, long counter, Key key, Value value) {
         Dot dot = new Dot(writer, counter);
         StoredObject before = rowOf(key);
@@ -222,7 +221,7 @@ public final class ModelNode implements Holdings {
         put(key, after);
     }
 
-    /// The row of a key is gone, though its events count as applied: what clocks cannot see.
+    /// Removes the row of a key, while its events still count as applied. Comparing clocks cannot detect this loss.
     public void lose(Key key) {
         StoredObject before = rowOf(key);
         record(key, List.of(), before, StoredObject.ABSENT);
@@ -230,12 +229,12 @@ public final class ModelNode implements Holdings {
         before.siblings().forEach(sibling -> dotsOf(partitions.of(key)).remove(sibling.dot()));
     }
 
-    /// The row of a key is gone, and nobody noticed.
+    /// Removes the row of a key without updating the Merkle tree.
     public void hide(Key key) {
         rows.remove(placeOf(key));
     }
 
-    /// What is there of a key cannot be trusted any more.
+    /// Makes the row of a key unreadable.
     public void spoil(Key key) {
         unreadable.add(key);
     }
@@ -294,7 +293,7 @@ public final class ModelNode implements Holdings {
         return rows.size();
     }
 
-    /// Whether both hold the same, rows, clocks and trees.
+    /// Returns whether both nodes have the same rows, clocks and trees.
     boolean holdsTheSameAs(ModelNode other) {
         boolean same = rows.equals(other.rows);
         for (int partition = 0; partition < partitions.count(); partition++) {

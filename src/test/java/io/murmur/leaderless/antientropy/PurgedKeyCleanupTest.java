@@ -21,7 +21,8 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// A data directory was put back to what it was before some keys were deleted and purged at the others.
+/// Tests a data directory that was restored from an old copy, made before the other replicas deleted and purged some
+/// keys.
 class PurgedKeyCleanupTest {
 
     private static final NodeId A = new NodeId(0xA);
@@ -58,7 +59,7 @@ class PurgedKeyCleanupTest {
             node.write(WRITER, 2, REBORN, Value.of("old"));
             node.write(WRITER, 3, KEPT, Value.of("v"));
         }
-        // Gone from rows and tree, and covered by the clock: as a purge leaves it.
+        // Imitate a purge: the keys are gone from the rows and the tree, but the clock still covers them.
         peer.lose(PURGED);
         peer.lose(REBORN);
         peer.write(WRITER, 4, REBORN, Value.of("new"));
@@ -79,7 +80,7 @@ class PurgedKeyCleanupTest {
                 peer.rowOf(REBORN).siblings(), oldCopy.rowOf(REBORN).siblings(), "only what was written again is left");
     }
 
-    /// It may be the only one that holds what one peer has lost.
+    /// The restored node may hold the only copy of a row that one peer has lost.
     @Test
     void dropsNothingThatTooFewHaveSeenGo() {
         oldCopy.misses(new NodeId(0xC));
@@ -89,7 +90,7 @@ class PurgedKeyCleanupTest {
         assertEquals(before, oldCopy.rowOf(PURGED));
     }
 
-    /// Other partitions may have more replicas, while their number changes.
+    /// While the number of replicas changes, other partitions may have more replicas than this one.
     @Test
     void waitsForNoMoreReplicasThanThePartitionHas() {
         oldCopy.needs(2);
@@ -97,7 +98,8 @@ class PurgedKeyCleanupTest {
         assertEquals(StoredObject.ABSENT, oldCopy.rowOf(PURGED));
     }
 
-    /// Another peer has purged it, and its clock, which was taken over, covers the delete; this one has not yet.
+    /// Another peer has purged the key, and the clock adopted from that peer covers the delete. This peer has not
+    /// purged it yet.
     @Test
     void takesInWhatSupersedesThoughClocksDoNotAskForIt() {
         peer.write(WRITER, 5, KEPT, Value.of("newer"));

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// A data directory that lost data is whole when enough others have held the same, partition by partition.
+/// Tests that a node that lost data is rebuilt once it has matched enough other replicas in each partition.
 class RebuildTest {
 
     private static final NodeId SELF = new NodeId(1);
@@ -45,7 +45,7 @@ class RebuildTest {
         assertTrue(bootstrap.isDone(CLUSTER));
     }
 
-    /// What only this node has keeps them from being equal, and the others may not fetch it yet.
+    /// Data that only this node has keeps the replicas from being equal, and the others may not fetch it yet.
     @Test
     void catchingUpAndCleanupIsEnough() {
         Rebuild bootstrap = Rebuild.of(() -> 2, Safeguards.ALL);
@@ -56,7 +56,7 @@ class RebuildTest {
         assertTrue(bootstrap.isDone(CLUSTER));
     }
 
-    /// It may hold what the others have purged.
+    /// The node may still hold keys that the others have purged.
     @Test
     void catchingUpAloneIsNotEnough() {
         Rebuild bootstrap = Rebuild.of(() -> 2, Safeguards.ALL);
@@ -69,7 +69,8 @@ class RebuildTest {
         assertTrue(careless.isDone(CLUSTER));
     }
 
-    /// What B has seen go was kept, since C had to say so, too. Then W rises, and B alone would be enough.
+    /// A key that B has purged was kept, because C had to confirm the purge too. Then W rises, and B alone would be
+    /// enough.
     @Test
     void quorumThatChangesMeanwhileTakesAnotherCleanup() {
         Rebuild careful = Rebuild.of(() -> 3, Safeguards.ALL);
@@ -111,7 +112,8 @@ class RebuildTest {
         assertTrue(bootstrap.isDone(CLUSTER));
     }
 
-    /// The others may lack data themselves: what clocks do not tell of is found only where they agree.
+    /// The other nodes may lack data too. Rows that the clocks do not cover are found only by waiting until the
+    /// nodes agree.
     @Test
     void whoIsLeftWaitsForAllThatAreLeft() {
         Rebuild bootstrap = Rebuild.among(Set.of(SELF, B, C), C::equals, Safeguards.ALL);

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// Two of three nodes are left, both with backups in place, and the third is gone for good.
+/// Tests a recovery in which two of three nodes were restored from backups and the third is permanently lost.
 class RecoveryExchangeTest {
 
     private static final NodeId A = new NodeId(0xA);
@@ -55,7 +55,8 @@ class RecoveryExchangeTest {
         assertTrue(done);
     }
 
-    /// Also what a node had named itself, and no clock tells of since it goes on under another incarnation.
+    /// This includes events that a node created itself. No clock covers them, because the node continues under a
+    /// new incarnation.
     @Test
     void eachHoldsWhatBothHeldBeforeTheySpeak() {
         a.write(WRITER_C, 1, Key.of("both have it"), Value.of("v"));

@@ -16,9 +16,9 @@ import io.murmur.machine.Value;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// A data directory that lost data. Seed 2 of the simulation: a data directory was put back, and ran for a moment
-/// before it was noticed. It took for skipped what it had written later in its first life, and what the other replica
-/// holds.
+/// Tests a data directory that lost data. In simulation seed 2, a data directory was restored from an old copy and
+/// ran briefly before this was detected. The node marked as void the counters of writes that it had made after the
+/// copy, and that the other replica holds.
 class ReincarnationTest {
 
     private static final NodeId A = new NodeId(0xA);
@@ -33,7 +33,7 @@ class ReincarnationTest {
         return new ExchangeSettings(1_000, 100, 500, 4, 4_096, 1 << 20, 60_000, 64, 256, safeguards);
     }
 
-    /// How many of its writes the node holds when it says that it has got everything back.
+    /// Returns how many of its own writes the node holds when it reports that the rebuild is complete.
     private int heldWhenWhole(Safeguards safeguards) {
         ModelNode a = new ModelNode(A, B, partitions, paced(safeguards));
         ModelNode b = new ModelNode(B, A, partitions, paced(safeguards));
@@ -70,7 +70,7 @@ class ReincarnationTest {
         assertEquals(LEFT, heldWhenWhole(Safeguards.without(Safeguard.FORGET_OWN_PAST)));
     }
 
-    /// A write was acknowledged by B and C; then B lost it while C is away, and A never had it.
+    /// B and C acknowledged a write. Then B loses the write while C is unreachable. A never had it.
     private boolean isWholeWithoutC(Safeguards safeguards) {
         ModelNode a = new ModelNode(A, B, partitions, paced(safeguards));
         ModelNode b = new ModelNode(B, A, partitions, paced(safeguards)).reborn(A, paced(safeguards));

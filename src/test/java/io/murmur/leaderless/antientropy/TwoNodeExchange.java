@@ -20,10 +20,11 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/// Two nodes that talk without faults, except those a test asks for, a millisecond apart; counts what they say.
+/// Connects two nodes with a latency of one millisecond and counts their traffic. Messages are lost only if a test
+/// asks for it.
 final class TwoNodeExchange {
 
-    /// What one announcement costs at most, frame and all.
+    /// The maximum size of one announcement, including its frame.
     static final int ANNOUNCEMENT_BYTES = 124;
 
     private static final long MILLI = 1_000_000;
@@ -52,9 +53,9 @@ final class TwoNodeExchange {
         loses = lost;
     }
 
-    /// Lets time pass until `done`, at most so long.
+    /// Advances time until `done` is true, for at most `millisMax`.
     ///
-    /// @return whether it came to that
+    /// @return whether `done` became true
     boolean runUntil(BooleanSupplier done, long millisMax) {
         long limit = millis + millisMax;
         while (!done.getAsBoolean() && millis < limit) {
@@ -112,12 +113,12 @@ final class TwoNodeExchange {
         }
     }
 
-    /// Frames between the nodes so far.
+    /// Returns the number of frames sent between the nodes so far.
     long frames() {
         return frames;
     }
 
-    /// Bytes between the nodes so far, without the objects themselves.
+    /// Returns the number of bytes sent between the nodes so far, excluding the objects themselves.
     long bytesBelowObjects() {
         return bytes - objectBytes;
     }

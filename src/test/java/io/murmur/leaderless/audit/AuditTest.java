@@ -205,7 +205,7 @@ class AuditTest {
         assertFalse(report.finished());
     }
 
-    /// The difference could not be looked into any more; the damage was found.
+    /// The audit times out before it can examine the difference, but it has already found the damage.
     @Test
     void damageIsSaidAlsoWhereTimeWasTooShortForTheRest() {
         write(KEYS, List.of(A, B));
@@ -219,7 +219,7 @@ class AuditTest {
         assertFalse(only(audit(true), Verdict.DAMAGED).flaws().isEmpty());
     }
 
-    /// The first look comes long after the beginning, and finds a write on its way.
+    /// The first comparison happens long after the audit starts, and finds a write in flight.
     @Test
     void oneReplicaAwayAndAWriteOnItsWayAreNoDifference() {
         away.add(C);
@@ -272,7 +272,7 @@ class AuditTest {
         assertEquals(key(7), found.flaws().getFirst().flaw().key());
     }
 
-    /// A copy of the data directory that lacks a row: its tree was made when the row was there.
+    /// Imitates a copy of the data directory that lacks a row, but whose tree still includes the row.
     @Test
     void aRowThatWentUnnoticedIsNamedByReading() {
         node(B).hide(key(7));
@@ -285,8 +285,8 @@ class AuditTest {
                 found.keys().stream().map(AuditReport.DifferingKey::key).toList());
     }
 
-    /// C is always one write behind, in one partition: no two looks at its clock see it equal, and no key
-    /// differs for long.
+    /// C is always one write behind in one partition. Its clock never matches the others, but no key differs for
+    /// long.
     @Test
     void whatIsJustBeingWrittenIsNoDifference() {
         int[] last = {KEYS, (int) write(KEYS, List.of(A, B))};

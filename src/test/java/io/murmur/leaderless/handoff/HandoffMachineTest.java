@@ -47,7 +47,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// D keeps keys for A, B and C, two of which have to hold a write. Each has rows and a clock, and answers at once.
+/// Tests hinted handoff from the fallback node D to the replicas A, B and C, with W = 2. Each node has rows and a
+/// clock, and replies immediately.
 class HandoffMachineTest {
 
     private static final NodeId A = new NodeId(0xA);
@@ -68,7 +69,7 @@ class HandoffMachineTest {
     private static final HandoffSettings SETTINGS = new HandoffSettings(NAMESPACES, 1_000, 2_000, 2, Safeguards.ALL);
     private static final ObjectMerge MERGE = new ObjectMerge(Safeguards.ALL);
 
-    /// What one node holds of the partition.
+    /// One node's data for the partition.
     private static final class Replica {
         private final TreeMap<Key, StoredObject> rows = new TreeMap<>();
         private final PartitionClock clock = new PartitionClock();
@@ -228,7 +229,8 @@ class HandoffMachineTest {
         assertEquals(told, filled.size(), "it is told once");
     }
 
-    /// That one may leave the partition or lose its disk. Then the gap would keep deleted keys from being purged.
+    /// That replica may leave the partition or lose its disk. The gap would then prevent deleted keys from being
+    /// purged.
     @Test
     void oneReplicaWithoutAGapIsNotEnough() {
         at(D).clock.addRange(SELF, 1, 4);
@@ -243,7 +245,7 @@ class HandoffMachineTest {
         assertEquals(4, at(B).clock.appliedOf(SELF).contiguousTo());
     }
 
-    /// B was told of event 1 and has lost its disk, A is away, and C has never had the row.
+    /// B was notified of event 1 and has lost its disk. A is unreachable, and C never had the row.
     @Test
     void tellsNobodyOfAnEventWhoseRowItHasReleased() {
         at(D).hold(KEY, object(dot(SELF, 1)));
@@ -260,7 +262,7 @@ class HandoffMachineTest {
         assertFalse(at(C).clock.covers(dot(SELF, 1)));
     }
 
-    /// A later round would tell replicas of that event without pushing its row.
+    /// A later round would announce that event to the replicas without pushing its row.
     @Test
     void releasesNoEventThatIsNewerThanTheRound() {
         at(D).hold(KEY, object(dot(SELF, 1)));
@@ -276,7 +278,8 @@ class HandoffMachineTest {
         assertEquals(object(dot(SELF, 2)), at(D).row(OTHER));
     }
 
-    /// D cannot tell what it has released before its start. So it must not tell B and C, and leaves that to A.
+    /// D does not know which rows it released before it started. It must therefore not notify B and C, and leaves
+    /// that to A.
     @Test
     void leavingReplicaWaitsUntilAQuorumHasNoGap() {
         var leaving = new PartitionMap.ReplicaSet(1, List.of(A, B, C), new Move(Move.Stage.LEAVING, 1, null, D));
@@ -329,7 +332,7 @@ class HandoffMachineTest {
         assertTrue(at(D).rows.isEmpty());
     }
 
-    /// It gets it from the others, whose clocks say what there is.
+    /// That replica gets the key from the other replicas, whose clocks show that it exists.
     @Test
     void anReplicaThatDoesNotTakeItIsNotToldThatNothingIsMissing() {
         at(D).hold(KEY, object(dot(SELF, 1)));
@@ -366,7 +369,8 @@ class HandoffMachineTest {
         assertTrue(at(D).rows.isEmpty());
     }
 
-    /// Its clock covers it and its row is gone, as if it had been deleted and purged; the others know better.
+    /// One replica's clock covers the event and its row is gone, as after a purge. The other replicas still hold
+    /// the row.
     @Test
     void aRowThatOneReplicaLostIsNotDropped() {
         StoredObject kept = object(dot(WRITER, 1), dot(SELF, 1));
@@ -392,7 +396,7 @@ class HandoffMachineTest {
         assertEquals(object(dot(WRITER, 1)), at(A).row(OTHER));
     }
 
-    /// Of that one replicas have not been told yet that nothing before it is missing.
+    /// The replicas have not yet been notified that no event before the new one is missing.
     @Test
     void whatIsNamedMeanwhileWaitsForTheNextRound() {
         at(D).hold(KEY, object(dot(SELF, 1)));

@@ -46,8 +46,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/// A coordinator: takes operations in, refuses early, hands over, keeps requests apart. Node A of A to D;
-/// partition 0 is owned by A, B and C, partition 1 (keys that begin with `d`) by B, C and D.
+/// Tests how a coordinator accepts, rejects and forwards operations, and keeps their requests apart. The coordinator
+/// runs on node A of the nodes A to D. Partition 0 is on A, B and C. Partition 1 (keys that begin with `d`) is on B,
+/// C and D.
 class CoordinatorMachineTest {
 
     private static final NodeId D = new NodeId(0xD);
@@ -120,7 +121,8 @@ class CoordinatorMachineTest {
         assertEquals(List.of(A, B), receivers(submit(get(KEY))));
     }
 
-    /// It fetches what it has missed; each read that heard it would have to ask a third replica.
+    /// Such a replica is still fetching missed writes. Each read that used its reply would have to ask a third
+    /// replica.
     @Test
     void asksReplicasLastThatAreOftenBehind() {
         StoredObject value = OperationHarness.object(B, 1, "v");
@@ -155,7 +157,7 @@ class CoordinatorMachineTest {
         assertEquals(List.of(), reply(A, new ReplicaReply.Held(fourth, large)), "the first has made room");
     }
 
-    /// Replicas that differ send an object each.
+    /// Replicas that differ each send an object.
     @Test
     void neverRefusesAReadForWhatItHoldsItself() {
         long correlation = read(submit(get(KEY)).getFirst()).routing().correlation();
@@ -205,7 +207,8 @@ class CoordinatorMachineTest {
         assertEquals(List.of(A), receivers(submit(put(KEY))));
     }
 
-    /// Else a copy might be refused after the original was carried out, and be heard first.
+    /// Otherwise the duplicate might be rejected after the original was executed, and the rejection might arrive
+    /// first.
     @Test
     void aCopyOfWhatWasForwardedIsDropped() {
         var forward = new CoordinatorInput.PeerSpoke(
@@ -290,7 +293,7 @@ class CoordinatorMachineTest {
         message(ReplicaRequest.CreateEvent.class, outputs.getFirst());
     }
 
-    /// Each repetition asks all replicas, this one among them; not if two shall hold the write.
+    /// Every retry asks all replicas, including this one. This does not apply if the write needs two replicas.
     @Test
     void isHandedAPassiveWriteWithoutLooking() {
         Key key = Key.of("passive:a");
@@ -304,7 +307,7 @@ class CoordinatorMachineTest {
                 spoke(D, new PeerMessage.Forward(9, serial(), atTwo, 500)).getFirst());
     }
 
-    /// Of so many streams that the first was forgotten: a copy may look like an original.
+    /// There are so many streams that the first one is forgotten. A duplicate may then look like an original.
     @Test
     void whatMayBeACopyIsLookedUp() {
         ClientOperation.Put put = put(Key.of("passive:a"));
@@ -337,8 +340,8 @@ class CoordinatorMachineTest {
                 refuseCreate(submit(put(KEY)), Refusal.TOO_MANY_SIBLINGS));
     }
 
-    /// A sure refusal must not become an unknown one: whom the write is handed to needs W replicas without this
-    /// one.
+    /// A definite rejection must not become an unknown outcome. The node that receives the forwarded write needs W
+    /// replicas without this one.
     @Test
     void handsNothingOverThatTooFewOthersCanStore() {
         List<Output<Outcome>> full = submit(put(KEY));
@@ -445,7 +448,7 @@ class CoordinatorMachineTest {
         assertEquals(List.of(), tell(new CoordinatorInput.Ticked()));
     }
 
-    /// A replica that is away for long would else make this node refuse its clients.
+    /// Otherwise a replica that is unreachable for a long time would make this node reject its clients.
     @Test
     void voidsAndClientsTakeNoPlacesFromEachOther() {
         for (int i = 0; i < 5; i++) {

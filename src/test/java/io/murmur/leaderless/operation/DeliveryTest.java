@@ -30,7 +30,8 @@ import io.murmur.machine.Value;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// How a write that changes little of its key travels; an object is large here if it saves 100 bytes.
+/// Tests how a write that changes a small part of an object is replicated. Here a delta is sent if it saves 100
+/// bytes.
 class DeliveryTest {
 
     private static final int FIRST = 0;
@@ -86,7 +87,7 @@ class DeliveryTest {
         assertEquals(List.of(WHOLE_TO_C), stand.reply(C, behind));
     }
 
-    /// As is a node of a version that does not know changes.
+    /// A node whose version does not support deltas is silent too.
     @Test
     void sendsAllOfItToWhoIsSilent() {
         write(LARGE, BEFORE);

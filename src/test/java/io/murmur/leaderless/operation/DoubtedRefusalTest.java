@@ -38,7 +38,7 @@ import io.murmur.machine.Value;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// A write that the coordinator's own replica refuses because of what it shows of the key; N = 3, W = R = 2.
+/// Tests a write that the coordinator's own replica rejects because of its local state of the key. N = 3, W = R = 2.
 class DoubtedRefusalTest {
 
     private static final int FIRST = 0;
@@ -117,14 +117,14 @@ class DoubtedRefusalTest {
         assertEquals(List.of(failed(Failure.NO_SUCH_KEY)), stand.reply(A, refused(TAKE_IN, Refusal.SEEN_BEFORE)));
     }
 
-    /// A namespace that writes to one replica is served where only one is left.
+    /// A namespace with W = 1 stays available when only one replica is left.
     @Test
     void doesNotNeedMoreReplicasThanTheWrite() {
         refuse(Refusal.NO_SUCH_KEY, new Level(3, 1), Safeguards.ALL);
         assertEquals(List.of(failed(Failure.NO_SUCH_KEY)), holds(A, StoredObject.ABSENT));
     }
 
-    /// A client is told that there is no such key, and there is.
+    /// Without the safeguard, the client is told that the key does not exist although it does.
     @Test
     void believesItsReplicaWithoutThatRule() {
         var refused = refuse(Refusal.NO_SUCH_KEY, new Level(2, 2), Safeguards.without(Safeguard.SECOND_OPINION));

@@ -44,7 +44,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// One change of elements by inputs and outputs; N = 3, W = R = 2. Clocks stand at 0, so an end at 0 has passed.
+/// Tests one change of a collection's elements by inputs and outputs. N = 3, W = R = 2. The clocks stay at 0, so an
+/// expiry time of 0 has passed.
 class ElementChangeTest {
 
     private static final int FIRST = 0;
@@ -121,7 +122,7 @@ class ElementChangeTest {
         assertEquals(List.of(written(added, 0)), stand.reply(C, beyond(theirs)));
     }
 
-    /// Of two that see each other one counts it.
+    /// If two concurrent additions see each other, exactly one counts the member as new.
     @Test
     void aMemberThatOthersAddedLaterIsNew() {
         Sibling own = element(dot(A, 3), OPERATION, KeyType.SET, "x");
@@ -161,7 +162,8 @@ class ElementChangeTest {
         learnAndRepeat(REMOVE, theirs, holding(element(dot(A, 2), OPERATION, KeyType.SET, null)), 1, Value.of("x"));
     }
 
-    /// Both were to remove what only others held: who finds it first when that is taken in is told so.
+    /// Two removals target an element that only other replicas held. The first removal to find it after the merge
+    /// counts it.
     @Test
     void anElementThatAnotherRemovalHasFoundMeanwhileIsNotCounted() {
         Sibling own = element(dot(A, 1), OPERATION, KeyType.SET, null);
@@ -170,7 +172,7 @@ class ElementChangeTest {
         learnAndRepeat(REMOVE, theirs, holding(element(dot(A, 3), OPERATION, KeyType.SET, null)), 0);
     }
 
-    /// It came after the removal, and stays.
+    /// The element was added after the removal, so it stays.
     @Test
     void whatTheOwnReplicaHasPutSinceIsNeitherCountedNorRemoved() {
         Sibling own = element(dot(A, 1), OPERATION, KeyType.SET, null);
@@ -189,7 +191,7 @@ class ElementChangeTest {
         assertTrue(stand.isDone());
     }
 
-    /// The first round leaves it in place: others may have heard that it goes on.
+    /// The first round leaves the element in place, because other replicas may know that its expiry was extended.
     @Test
     void whatHadEndedForTheOwnReplicaIsCountedIfItLivesAndRemovedInTheSecondRound() {
         Sibling own = element(dot(A, 2), OPERATION, KeyType.SET, null);
@@ -202,7 +204,7 @@ class ElementChangeTest {
         assertEquals(List.of(written(anew, 1)), stand.reply(C, stored(SECOND)));
     }
 
-    /// A client is told that it removed, and it is still there.
+    /// Without the safeguard, the client is told that the element was removed although it still exists.
     @Test
     void leavesItIfItLearnsNothing() {
         Sibling own = element(dot(A, 1), OPERATION, KeyType.SET, null);
@@ -236,7 +238,8 @@ class ElementChangeTest {
         assertEquals(List.of(failed(Failure.WRONG_TYPE)), stand.reply(C, stored(SECOND)));
     }
 
-    /// A client is told that it is in place, and readers are shown something else.
+    /// Without the safeguard, the client is told that the element was added, but readers see a value of another
+    /// type.
     @Test
     void staysHiddenWithoutThatRule() {
         Sibling own = element(dot(A, 1), OPERATION, KeyType.SET, "x");
@@ -244,7 +247,8 @@ class ElementChangeTest {
         assertEquals(List.of(written(holding(own), 1)), stand.reply(B, beyond(holdingAValueToo(own))));
     }
 
-    /// Whatever could say that it goes on was acknowledged before, and so many replicas would know it.
+    /// Any write that extends the expiry was acknowledged earlier, so one of the replicas that replied would know
+    /// it.
     @Test
     void whatHasEndedIsTakenAwayWhenOthersHaveNothingToSay() {
         Sibling old = new Sibling(

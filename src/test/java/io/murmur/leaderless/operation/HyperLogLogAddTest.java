@@ -45,8 +45,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// One addition to a HyperLogLog by inputs and outputs; N = 3, W = R = 2. Clocks stand at 0, so an end at 0 has
-/// passed.
+/// Tests one addition to a HyperLogLog by inputs and outputs. N = 3, W = R = 2. The clocks stay at 0, so an expiry
+/// time of 0 has passed.
 class HyperLogLogAddTest {
 
     private static final int FIRST = 0;
@@ -75,7 +75,7 @@ class HyperLogLogAddTest {
         return StoredObject.of(context, List.of(siblings));
     }
 
-    /// So many additions of A, the last of which is the one that is carried out.
+    /// Returns an object with `count` additions by A. The last one is the addition under test.
     private static StoredObject standing(int count) {
         List<Sibling> siblings = new ArrayList<>();
         for (int i = 1; i < count; i++) {
@@ -137,7 +137,7 @@ class HyperLogLogAddTest {
         assertEquals(List.of(written(holding(own), 0)), stand.reply(C, beyond(theirs)));
     }
 
-    /// Of two that see each other one says so.
+    /// If two concurrent additions see each other, exactly one reports the element as new.
     @Test
     void whatOthersHaveSeenLaterIsNew() {
         Sibling own = added(dot(A, 3), OPERATION, "x");
@@ -202,7 +202,8 @@ class HyperLogLogAddTest {
         assertEquals(List.of(failed(Failure.WRONG_TYPE)), stand.reply(C, stored(SECOND)));
     }
 
-    /// A client is told that it is counted, and readers are shown something else.
+    /// Without the safeguard, the client is told that the element was counted, but readers see a value of another
+    /// type.
     @Test
     void staysHiddenWithoutThatRule() {
         Sibling own = added(dot(A, 1), OPERATION, "x");

@@ -47,7 +47,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// One increment by inputs and outputs; N = 3, W = R = 2. Clocks stand at 0, so an end at 0 has passed.
+/// Tests one increment by inputs and outputs. N = 3, W = R = 2. The clocks stay at 0, so an expiry time of 0 has
+/// passed.
 class IncrementTest {
 
     private static final int FIRST = 0;
@@ -64,7 +65,7 @@ class IncrementTest {
         return StoredObject.of(VersionVector.of(dot), List.of(amount));
     }
 
-    /// What a replica holds that knew an end before the increment came.
+    /// Returns the object of a replica that knew of an expiry before the increment arrived.
     private static StoredObject ended() {
         var expiry =
                 new Sibling(dot(B, 3), 1, OperationHarness.operation(8), null, new Expiry(0, 0, VersionVector.EMPTY));
@@ -114,7 +115,7 @@ class IncrementTest {
         assertEquals(List.of(answered(new Outcome.Written(ADDED.past(), true, 25))), stand.reply(C, beyond(both)));
     }
 
-    /// Another replica has heard of the next increment already.
+    /// Another replica has already received the next increment.
     @Test
     void doesNotCountWhatItsReplicaHasAddedSince() {
         begin(Safeguards.ALL);
@@ -144,7 +145,7 @@ class IncrementTest {
         assertTrue(stand.isDone());
     }
 
-    /// A second round takes away a field that has expired. Meanwhile another client has added 8.
+    /// A second round removes an expired field. Meanwhile another client has added 8.
     @Test
     void keepsItsNumberThroughASecondRoundThatAddsNothing() {
         var add = new AddToElement(KeyType.HASH, Value.of("x"), 16);
@@ -173,7 +174,7 @@ class IncrementTest {
         assertEquals(List.of(answered(written)), stand.reply(B, stored(SECOND)));
     }
 
-    /// A client is told that it added, and it did not.
+    /// Without the safeguard, the client is told that the increment succeeded although it is lost.
     @Test
     void isLostWithItsKeyIfItLearnsNothing() {
         begin(Safeguards.without(Safeguard.ADD_TO_WHAT_LIVES));

@@ -33,8 +33,8 @@ import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Where a machine of one request is tried: three replicas, this node first among them, a client that waits
-/// 1000 ms, a clock that is moved by hand, and a sink that records.
+/// A test harness for the state machine of one request. It provides three replicas with this node first, a client
+/// timeout of 1000 ms, a manual clock, and a sink that records outputs.
 final class OperationHarness {
 
     static final NodeId A = new NodeId(0xA);
@@ -55,12 +55,12 @@ final class OperationHarness {
         this(List.of());
     }
 
-    /// @param fallbacks which of the three only stand in for replicas
+    /// @param fallbacks those of the three nodes that are fallback nodes
     OperationHarness(List<NodeId> fallbacks) {
         target = new Target(A, 5, 7, Voters.of(List.of(A, B, C)), fallbacks, false, CORRELATION);
     }
 
-    /// A read at these replicas, none of which has a reason to go first, while one of them cannot be reached.
+    /// Returns a read at these replicas, with no preferred replica, while one of them is unreachable.
     static ReadRequest read(Level level, ReadRepair repair, VersionVector seen) {
         return new ReadRequest(KEY, level, repair, List.of(A, B, C), false, seen);
     }
@@ -85,7 +85,7 @@ final class OperationHarness {
         return new Dot(new ActorId(node, 1), counter);
     }
 
-    /// An object with one sibling, and nothing else ever known of the key.
+    /// Returns an object with one sibling and no other history.
     static StoredObject object(NodeId node, long counter, String value) {
         Dot dot = dot(node, counter);
         return StoredObject.of(VersionVector.of(dot), List.of(sibling(dot, value)));
@@ -99,7 +99,7 @@ final class OperationHarness {
         return new OperationId(9, sequence);
     }
 
-    /// Lets `started` begin.
+    /// Starts the machine `started`.
     List<Output<Outcome>> begin(RequestMachine started) {
         machine = started;
         started.begin(now(), out);
@@ -113,7 +113,7 @@ final class OperationHarness {
         return out.drain();
     }
 
-    /// Time passes, and the machine is told once.
+    /// Advances the clock and sends the machine one tick.
     List<Output<Outcome>> afterMillis(long passed) {
         millis += passed;
         machine().advance(_ -> true, now(), out);
@@ -144,7 +144,7 @@ final class OperationHarness {
         return new Output.Send<>(to, message);
     }
 
-    /// A request that somebody waits for.
+    /// Returns the output for a request whose reply is awaited.
     static Output<Outcome> asked(NodeId to, Message message, int waitsMillis) {
         return new Output.Send<>(to, message, waitsMillis);
     }
@@ -157,7 +157,7 @@ final class OperationHarness {
         return answered(new Outcome.Failed(failure));
     }
 
-    /// Whom the outputs send something to, in order.
+    /// Returns the receivers of the outputs, in order.
     static List<NodeId> receivers(List<Output<Outcome>> outputs) {
         List<NodeId> receivers = new ArrayList<>();
         for (Output<Outcome> output : outputs) {
@@ -176,7 +176,7 @@ final class OperationHarness {
         return new ReplicaRequest.Merge(routing(phase), KEY, object, List.of(applied));
     }
 
-    /// Which start of a process is heard: some are silent, or have started again.
+    /// Reports which start of each node's process is currently heard. Tests can make nodes silent or restart them.
     static final class Listening implements ToLongFunction<NodeId> {
 
         final Set<NodeId> silent = new TreeSet<>();

@@ -39,7 +39,7 @@ import io.murmur.machine.Safeguards;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// One read by inputs and outputs; N = 3, W = R = 2 unless a test says otherwise.
+/// Tests one read by inputs and outputs. N = 3 and W = R = 2, unless a test says otherwise.
 class ReadMachineTest {
 
     private static final int ASKING = 0;
@@ -137,7 +137,7 @@ class ReadMachineTest {
         assertEquals(List.of(shown(both)), stand.reply(A, stored(REPAIRING)));
     }
 
-    /// A full disk on one replica must not end reads of what it missed.
+    /// A full disk on one replica must not block reads of the writes that it missed.
     @Test
     void offersTheRepairToTheThirdReplicaWhenOneRefusesIt() {
         begin(2, 2);
@@ -152,7 +152,7 @@ class ReadMachineTest {
         return new ReplicaReply.Held(routing(2).correlation(), object);
     }
 
-    /// It may have purged the delete of what A gave before.
+    /// That replica may have purged the delete of the value that A returned earlier.
     @Test
     void asksAnewWhenOneThatKnewNothingRefusesTheRepair() {
         begin(2, 2);
@@ -165,8 +165,8 @@ class ReadMachineTest {
         assertEquals(List.of(shown(StoredObject.ABSENT)), stand.reply(B, heldAnew(StoredObject.ABSENT)));
     }
 
-    /// It has lost what A still holds, or its disk is full: A was asked after B had answered, so that is no
-    /// purge.
+    /// B has lost the value that A still holds, or B's disk is full. A was asked again after B had replied, so this
+    /// is not a purge.
     @Test
     void answersWhatIsGivenAgainWithoutWhoDoesNotTakeIt() {
         begin(2, 2);
@@ -203,7 +203,7 @@ class ReadMachineTest {
         assertEquals(List.of(shown(NEW)), stand.reply(C, stored(3)));
     }
 
-    /// Of two that were asked first, one knew that it was deleted, and is not asked now.
+    /// One of the two replicas in the first round knew of the delete, and is not asked in the second round.
     @Test
     void asksOnceMoreWhenTheFirstAskingKnewBetter() {
         begin(2, 2);
@@ -230,7 +230,7 @@ class ReadMachineTest {
         assertEquals(List.of(shown(NEW)), stand.reply(C, stored(REPAIRING)));
     }
 
-    /// With R < W those who answered are too few to hold the merge on W.
+    /// With R < W, the replicas that replied are too few to store the merged object on W replicas.
     @Test
     void repairsTheOthersTooWhereTheyAreNeededForW() {
         begin(1, 2);
@@ -298,8 +298,7 @@ class ReadMachineTest {
         wide.reply(A, held(NEW));
         wide.reply(B, digest(NEW));
         assertEquals(List.of(C), receivers(wide.reply(C, digest(OLD))));
-        // A holds the merge, B's digest says that it does, and W is 2: what C lacks is sent, but not waited
-        // for.
+        // A holds the merged object, B's digest matches it, and W is 2. The repair is sent to C, but not awaited.
         assertEquals(List.of(sent(C, merge(REPAIRING, NEW)), shown(NEW)), wide.reply(C, held(OLD)));
     }
 
@@ -378,7 +377,7 @@ class ReadMachineTest {
         assertEquals(List.of(shown(deleted)), stand.reply(B, held(deleted)));
     }
 
-    /// The write that the session has seen was not acknowledged, and is on the node that leaves alone.
+    /// The write that the session has seen was not acknowledged, and exists only on the leaving node.
     @Test
     void sessionWaitsWhileAFormerReplicaHandsOverItsRows() {
         assertEquals(List.of(), outcomeWhileAllAreBehind(Safeguards.ALL));

@@ -29,7 +29,7 @@ import io.murmur.machine.Output;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Reads of replicas that differ: whom they ask, what they bring, and whom they wait for; N = 3, W = R = 2.
+/// Tests reads of replicas that differ: which replicas a read asks, repairs and waits for. N = 3, W = R = 2.
 class ReadRepairTest {
 
     private static final int REPAIRING = 1;
@@ -47,7 +47,7 @@ class ReadRepairTest {
         return stand;
     }
 
-    /// All replicas can be reached: the third is asked before anybody has to write.
+    /// Starts a read with all replicas reachable, so that the third replica is asked before any repair is written.
     private static OperationHarness readingAmongAll(ReadRepair repair) {
         OperationHarness stand = new OperationHarness();
         var request = new ReadRequest(KEY, new Level(2, 2), repair, List.of(A, B, C), true, VersionVector.EMPTY);
@@ -74,7 +74,7 @@ class ReadRepairTest {
         assertEquals(List.of(sent(A, merge(REPAIRING, NEW)), shown(NEW)), stand.reply(B, held(0, NEW)));
     }
 
-    /// It may have purged the delete of what the other gave.
+    /// That replica may have purged the delete of the value that the other replica returned.
     @Test
     void anAsynchronousOneWaitsForAnReplicaThatKnowsNothing() {
         OperationHarness stand = reading(ReadRepair.ASYNC, List.of());
@@ -114,7 +114,7 @@ class ReadRepairTest {
         assertEquals(List.of(sent(A, merge(REPAIRING, NEW)), shown(NEW)), stand.reply(B, held(0, NEW)));
     }
 
-    /// The replicas have deleted and purged it; nobody asks those who stand in for their vote.
+    /// The replicas have deleted and purged the value. Fallback nodes do not vote on a purge.
     @Test
     void whatAnReplicaHasSeenGoIsNotShownThoughOneWhoStandsInStillHasIt() {
         OperationHarness stand = reading(ReadRepair.BLOCKING, List.of(B, C));
@@ -145,7 +145,8 @@ class ReadRepairTest {
         assertEquals(List.of(sent(B, merge(REPAIRING, NEW)), shown(NEW)), stand.reply(C, held(0, NEW)));
     }
 
-    /// It may have purged a delete, but none that was acknowledged before the read began: two do not know of any.
+    /// The empty replica may have purged a delete. That delete cannot have been acknowledged before the read began,
+    /// because two replicas do not know it.
     @Test
     void whoKnowsNothingIsNotWaitedForWhereTwoStillGiveTheValue() {
         OperationHarness stand = readingAmongAll(ReadRepair.ASYNC);

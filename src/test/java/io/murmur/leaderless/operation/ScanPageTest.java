@@ -37,8 +37,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Pages of keys as R replicas know them together, at the coordinator of node A; all partitions are owned by C, A and
-/// B.
+/// Tests how the coordinator on node A builds a page of keys from the replies of R replicas. All partitions are on C,
+/// A and B.
 class ScanPageTest {
 
     private static final List<Key> KEYS = IntStream.range(0, 70)
@@ -152,10 +152,10 @@ class ScanPageTest {
         long silent = correlationOf(list());
         assertEquals(List.of(), reply(A, rows(silent, Shown.LIVING, KEYS.get(0))));
         assertEquals(List.of(B), receivers(tick(200)));
-        // Whoever has answered is not asked again.
+        // A replica that has replied is not asked again.
         assertEquals(List.of(C), receivers(tick(200)));
         assertEquals(List.of(B), receivers(tick(200)));
-        // Nor does it count twice.
+        // Its reply does not count twice.
         assertEquals(List.of(), reply(A, rows(silent, Shown.LIVING, KEYS.get(0))));
         assertEquals(listed(KEYS.get(0)), reply(B, rows(silent, Shown.LIVING, KEYS.get(0))));
     }
@@ -169,7 +169,7 @@ class ScanPageTest {
         assertEquals(0, coordinator.inFlight());
     }
 
-    /// A holds what it has not heard was deleted, and lacks what was written when it was away.
+    /// A holds a key whose delete it missed, and lacks a key that was written while it was unreachable.
     @Test
     void readsWhatReplicasDifferAboutAndLeavesOutWhatShowsNothing() {
         Key deleted = KEYS.get(0);
@@ -204,13 +204,14 @@ class ScanPageTest {
                 requests(ReplicaRequest.Read.class, asked).getFirst().routing().correlation();
         held(A, read, StoredObject.ABSENT);
         assertEquals(answered(new Outcome.Failed(Failure.TRY_AGAIN)), tick(1000));
-        // Nobody waits for the reads any more.
+        // The reads are abandoned.
         assertEquals(List.of(), held(C, read, StoredObject.ABSENT));
         assertEquals(List.of(), tick(1000));
         assertEquals(0, coordinator.inFlight());
     }
 
-    /// So many keys are read at once for one page, and the page ends there; and so many for all pages.
+    /// The concurrent reads are limited for each page, which ends at that limit. They are also limited across all
+    /// pages.
     @Test
     void readsABoundedNumberOfKeysAtOnce() {
         Key[] all = KEYS.toArray(new Key[0]);

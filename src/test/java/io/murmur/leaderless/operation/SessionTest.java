@@ -34,7 +34,7 @@ import io.murmur.machine.Value;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// A read and a write of a session that has seen the fifth event of B, by inputs and outputs; N = 3, R = 1.
+/// Tests a read and a write of a session that has seen the fifth event of B, by inputs and outputs. N = 3, R = 1.
 class SessionTest {
 
     private static final int CATCHING_UP = 6;
@@ -64,7 +64,7 @@ class SessionTest {
         assertEquals(List.of(asked(A, readAfter(0), WAITS)), stand.begin(machine));
     }
 
-    /// The write has started.
+    /// Returns the outputs that show that the write has started.
     private static List<Output<Outcome>> created(int waitsMillis) {
         var create =
                 new ReplicaRequest.CreateEvent(routing(0), KEY, PUT.mutation(), null, PUT.operation(), Attempt.FIRST);
@@ -110,7 +110,7 @@ class SessionTest {
         assertTrue(stand.isDone());
     }
 
-    /// Large objects come as digests, from who is not behind any more.
+    /// A replica that has caught up sends a digest instead of a large object.
     @Test
     void theDigestOfOneThatHasCaughtUpTakesThePlaceOfItsObject() {
         read(2);
@@ -120,7 +120,7 @@ class SessionTest {
         assertEquals(List.of(shown(NEW)), stand.reply(B, digest));
     }
 
-    /// What nobody holds any more, with a data directory lost for good, is not waited for.
+    /// The read does not wait for an event that no replica holds because a data directory is permanently lost.
     @Test
     void whatAllReplicasKnowIsShown() {
         read(1);
@@ -165,14 +165,15 @@ class SessionTest {
                 stand.reply(A, new ReplicaReply.Stored(routing(MERGING).correlation())));
     }
 
-    /// It was deleted and purged since: nothing is left to be superseded.
+    /// The value was deleted and purged in the meantime, so nothing is left to supersede.
     @Test
     void aWriteBeginsWhereWhatWasSeenIsGone() {
         refusedWrite();
         assertEquals(created(WAITS), stand.reply(A, held(StoredObject.ABSENT)));
     }
 
-    /// What was purged here stands beside what was seen elsewhere. An exchange tells that replica.
+    /// Another replica holds a locally purged sibling beside the one that the session has seen. An exchange informs
+    /// that replica of the purge.
     @Test
     void aWriteWaitsWhereItsReplicaHasPurgedPartOfWhatWasSeen() {
         refusedWrite();
@@ -215,7 +216,7 @@ class SessionTest {
         assertTrue(stand.isDone());
     }
 
-    /// Siblings of both are kept: what is taken in is a merge.
+    /// The remote object is merged, so the siblings of both replicas are kept.
     @Test
     void nothingOfTheOwnReplicaIsLost() {
         write();

@@ -30,7 +30,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/// Who is asked in place of replicas that cannot be reached. A, B and C own all keys, W = R = 2; D and E own none.
+/// Tests which fallback nodes are asked in place of unreachable replicas. A, B and C own all keys, D and E own none,
+/// and W = R = 2.
 class SloppyQuorumTest {
 
     private static final NodeId D = new NodeId(0xD);

@@ -34,7 +34,7 @@ import io.murmur.machine.Output;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Looks, hand-overs and voids by inputs and outputs.
+/// Tests the state machines for queries, forwarded operations and void counters, by inputs and outputs.
 class SmallMachinesTest {
 
     private static final PeerMessage.Serial SERIAL = new PeerMessage.Serial(7, 1);
@@ -62,7 +62,7 @@ class SmallMachinesTest {
         look(new ClientOperation.Count(5));
         assertEquals(List.of(B), receivers(stand.reply(A, refused(Refusal.BOOTSTRAPPING))));
         assertEquals(List.of(C), receivers(stand.reply(B, new ReplicaReply.StaleEpoch(CORRELATION, 5, 9))));
-        // All have refused: they are asked again in turn when time has passed, not at once.
+        // All replicas have refused. They are retried in turn after a delay.
         assertEquals(List.of(), stand.reply(C, refused(Refusal.OVERLOADED)));
         assertEquals(List.of(A), receivers(stand.afterMillis(200)));
         assertEquals(List.of(B), receivers(stand.afterMillis(200)));
@@ -143,13 +143,13 @@ class SmallMachinesTest {
                 stand.afterMillis(100));
         topology.silent.add(C);
         assertEquals(List.of(), stand.afterMillis(100));
-        // The first was only slow. That it could not read says nothing of the other.
+        // The first replica was only slow. Its failure says nothing about the second replica.
         assertEquals(List.of(), stand.forwarded(B, new Outcome.Failed(Failure.TRY_AGAIN)));
         Outcome outcome = new Outcome.Read(StoredObject.ABSENT);
         assertEquals(List.of(answered(outcome)), stand.forwarded(B, outcome));
     }
 
-    /// Who is silent may carry it out later, beside a second try.
+    /// The silent replica may still execute the write later, in addition to a second attempt.
     @Test
     void aWriteThatWasForwardedIsUnknownAsSoonAsItsReplicaIsSilent() {
         forward(put());
@@ -160,7 +160,7 @@ class SmallMachinesTest {
         assertTrue(stand.isDone());
     }
 
-    /// What it was handed has ended with the process before.
+    /// The forwarded write was lost with the replica's previous process.
     @Test
     void aWriteThatWasForwardedIsUnknownAsSoonAsItsReplicaHasStartedAgain() {
         forward(put());
@@ -236,7 +236,7 @@ class SmallMachinesTest {
         assertTrue(stand.isDone());
     }
 
-    /// What a data directory that was put back takes for skipped may have been written.
+    /// A restored data directory may consider counters void that were in fact used.
     @Test
     void aVoidIsNotOfferedWhileTheDataDirectoryMayHaveBeenRestored() {
         mayClaim = false;

@@ -26,7 +26,7 @@ import io.murmur.machine.Output;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// How many replicas hold what was written, by inputs and outputs; N = 3, and the client waits 1000 ms at most.
+/// Tests counting the replicas that hold a write, by inputs and outputs. N = 3, and the client waits at most 1000 ms.
 class WaitMachineTest {
 
     private static final VersionVector WRITTEN = VersionVector.of(dot(B, 5));
@@ -58,7 +58,8 @@ class WaitMachineTest {
         assertTrue(stand.isDone());
     }
 
-    /// What was written just now is on its way: who is behind is asked again soon, later more rarely.
+    /// A recent write is still in flight. A replica that is behind is therefore asked again soon, and then less
+    /// often.
     @Test
     void asksThoseThatAreBehindAgain() {
         confirm(3, 1000);

@@ -48,7 +48,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// One write by inputs and outputs; N = 3, W = R = 2.
+/// Tests one write by inputs and outputs. N = 3, W = R = 2.
 class WriteMachineTest {
 
     private static final int FIRST = 0;
@@ -116,7 +116,8 @@ class WriteMachineTest {
         assertEquals(List.of(), stand.afterMillis(2000));
     }
 
-    /// Two deletes may both miss a value that others hold: their replica finds it for one of them.
+    /// Two deletes may both miss a value that other replicas hold. After the merge, the local replica finds the
+    /// value for only one of them.
     @Test
     void aDeleteTakesInWhatOthersHoldBeforeItSupersedesThat() {
         var put = new ClientOperation.Put(KEY, new Mutation.Delete(), null, OPERATION, AttemptCount.ONLY, 0);
@@ -171,10 +172,11 @@ class WriteMachineTest {
         StoredObject second = StoredObject.of(all.with(dot(A, 2)), List.of(OperationHarness.sibling(dot(A, 2), "v")));
         ReplicaRequest frame = merge(SUPERSEDE, second, dot(A, 2));
         assertEquals(List.of(sent(B, frame), sent(C, frame)), stand.reply(A, created(SUPERSEDE, second, true)));
-        // The acknowledgements of the first round count no more, and late ones say nothing.
+        // Acknowledgements of the first round do not count in the second, and late ones are ignored.
         assertEquals(List.of(), stand.reply(C, stored(FIRST)));
         assertEquals(List.of(), stand.reply(A, stored(SUPERSEDE)));
-        // One round is enough: what shows up now was not acknowledged before this write began.
+        // One supersede round is enough. A sibling that appears after it was not acknowledged before this write
+        // began.
         assertEquals(
                 List.of(answered(new Outcome.Written(CausalPast.of(second.context()), true))),
                 stand.reply(C, beyond(SUPERSEDE, VersionVector.of(dot(C, 9)))));
@@ -258,7 +260,7 @@ class WriteMachineTest {
         assertEquals(List.of(failed(Failure.UNKNOWN)), stand.reply(A, refused(SUPERSEDE, Refusal.DISK_FULL)));
     }
 
-    /// Somebody said in between when it ends: that is no other value.
+    /// Another client set an expiry between the attempts. An expiry is not a conflicting value.
     @Test
     void aRepetitionLeavesAnExpiryBesideItAlone() {
         begin(null, true);
@@ -274,7 +276,7 @@ class WriteMachineTest {
                 stand.reply(B, stored(RECALL)));
     }
 
-    /// It was said of an earlier value, perhaps before this write began.
+    /// The expiry was set on an earlier value, possibly before this write began.
     @Test
     void aRepetitionSupersedesAnExpiryOfAValueThatIsGone() {
         begin(null, true);
@@ -295,7 +297,7 @@ class WriteMachineTest {
                 List.of(asked(A, create(SUPERSEDE, known, Attempt.SUPERSEDE), 1000)), stand.reply(B, stored(RECALL)));
     }
 
-    /// Who reads at a majority may have been shown it by two that this node is none of.
+    /// A majority read may have returned the write from two replicas other than this node.
     @Test
     void aRepetitionAsksMoreThanItselfHoweverManyItsLevelReaches() {
         ClientOperation.Put put =
@@ -346,7 +348,8 @@ class WriteMachineTest {
         assertEquals(List.of(failed(Failure.UNKNOWN)), stand.reply(C, refused(FIRST, Refusal.DISK_FULL)));
     }
 
-    /// They have purged what this node still holds beside it; an exchange tells them.
+    /// The replicas have purged a sibling that this node still holds beside the write. An exchange resolves the
+    /// difference.
     @Test
     void offersAgainWhatReplicasHaveSeenBefore() {
         begin(VersionVector.EMPTY, false);
@@ -436,7 +439,7 @@ class WriteMachineTest {
                 stand.reply(A, stored(RECALL)));
     }
 
-    /// The event was superseded by one of two that stand beside each other: nobody can tell what the round
+    /// One of two concurrent siblings superseded the event. It is impossible to tell which siblings the round
     /// should have superseded.
     @Test
     void aRepetitionWhoseEventIsGoneBesideSiblingsIsUnknown() {
@@ -457,7 +460,7 @@ class WriteMachineTest {
         assertEquals(List.of(failed(Failure.UNKNOWN)), stand.reply(B, recalled(Memory.FORGOTTEN, StoredObject.ABSENT)));
     }
 
-    /// Who was acknowledged before is remembered by one of any two that forget nothing.
+    /// Of any two replicas that have forgotten nothing, one remembers an acknowledged operation.
     @Test
     void oneThatHasForgottenIsMadeUpForByTheOthers() {
         begin(null, true);
@@ -468,7 +471,7 @@ class WriteMachineTest {
                 stand.reply(C, recalled(Memory.NEVER, StoredObject.ABSENT)));
     }
 
-    /// The one that has forgotten may have been the one that knew.
+    /// The replica that has forgotten may be the one that knew the operation.
     @Test
     void aRepetitionIsCarriedOutAgainWhereWhoeverHasForgottenCounts() {
         var put = new ClientOperation.Put(KEY, Mutation.set(Value.of("v")), null, OPERATION, AttemptCount.AGAIN, 0);

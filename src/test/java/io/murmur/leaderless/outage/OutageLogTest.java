@@ -244,7 +244,7 @@ final class OutageLogTest {
         assertEquals(ConflictOutcome.PURGED, ConflictOutcome.of(StoredObject.ABSENT, ConflictRule.SIBLINGS));
     }
 
-    /// Else `murmur outages` would say for ever that not all nodes have come together again.
+    /// Otherwise `murmur outages` would report forever that some nodes have not reconnected.
     @Test
     void forgetsANodeThatIsNoMemberAnyMore() {
         settle();

@@ -36,7 +36,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/// Purging by inputs and outputs: three replicas, of which A owns partition 0 first.
+/// Tests purging by inputs and outputs. There are three replicas, and A is the first replica of partition 0.
 class PurgeMachineTest {
 
     private static final NodeId A = new NodeId(0xA);
@@ -220,7 +220,7 @@ class PurgeMachineTest {
         assertEquals(List.of(new PurgeNotice.Deferred(0)), notices());
     }
 
-    /// It has to catch up first: until then it would vouch for none of them.
+    /// The replica must catch up first. Until then it would vote against purging any of the keys.
     @Test
     void waitsForAnReplicaThatWasAwayUntilItHasCaughtUp() {
         away.add(C);
@@ -240,7 +240,7 @@ class PurgeMachineTest {
         assertEquals(6, sent(ReplicaRequest.PurgeVote.class).size());
     }
 
-    /// Where clients write all the time, nobody may ever see two replicas agree.
+    /// If clients write continuously, two replicas may never be seen to agree.
     @Test
     void triesOneKeyNowAndThenWhileItDoesNotKnow() {
         away.add(C);
@@ -273,7 +273,7 @@ class PurgeMachineTest {
         assertEquals(6, sent(ReplicaRequest.PurgeVote.class).size());
     }
 
-    /// It was written to again, and the first replica knows.
+    /// The key was written again, and the first replica has that write.
     @Test
     void aKeyThatLivesAgainKeepsNoOtherWaiting() {
         dies(0, "k");
@@ -301,12 +301,12 @@ class PurgeMachineTest {
         assertEquals(List.of(), outputs);
     }
 
-    /// Two pages of the index, with one dead key, which is asked about.
+    /// Scans two pages of the index. They contain one dead key, for which a vote starts.
     private void walks() {
         walks(Expiry.NEVER);
     }
 
-    /// The same, with others that end.
+    /// Scans the same pages, which also contain keys that expire at `nextEnd`.
     private void walks(long nextEnd) {
         pass(WAVE + 50);
         SyncRequest.ListDead first = sent(SyncRequest.ListDead.class).getFirst();
@@ -371,7 +371,7 @@ class PurgeMachineTest {
         assertEquals(3, sent(SyncRequest.ListDead.class).size());
     }
 
-    /// The write came late.
+    /// The write arrived late.
     @Test
     void looksForAValueWhoseEndIsOverWhenItComes() {
         walks();
@@ -381,7 +381,7 @@ class PurgeMachineTest {
         assertEquals(3, sent(SyncRequest.ListDead.class).size());
     }
 
-    /// What cannot be purged must not keep it from what comes behind.
+    /// Keys that cannot be purged must not block the keys after them.
     @Test
     void goesOnWhereItHadToStop() {
         pass(WAVE + 50);
@@ -397,7 +397,7 @@ class PurgeMachineTest {
         assertEquals(300, sent(SyncRequest.ListDead.class).getLast().segment());
     }
 
-    /// D wrote some events that A has not, and all that came later.
+    /// Reports that A lacks some events of `actor`, and all its later events.
     private void misses(ActorId actor) {
         step(new PurgeInput.Ticked(true));
         IntervalSet counters = IntervalSet.EMPTY.with(3, 4).with(9, PartitionClock.LAST_COUNTER);
@@ -449,7 +449,7 @@ class PurgeMachineTest {
         assertEquals(List.of(), sent(ReplicaRequest.VoidVote.class));
     }
 
-    /// What D keeps for the replicas may have what they miss.
+    /// The hinted keys on D may contain the events that the replicas lack.
     @Test
     void whoMayStandInIsAskedToo() {
         partitionMap = TestCluster.map(1, List.of(A, B, C), List.of(B, C, D));
@@ -462,7 +462,7 @@ class PurgeMachineTest {
         assertEquals(6, sent(ReplicaRequest.FillVoid.class).size(), "replicas only are told");
     }
 
-    /// Also where no deleted key waits for it.
+    /// The clock is checked even if no deleted key is waiting.
     @Test
     void looksThroughItsClockWithEachWalk() {
         pass(WAVE + 50);

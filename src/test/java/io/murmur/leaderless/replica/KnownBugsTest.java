@@ -227,7 +227,7 @@ class KnownBugsTest {
         assertEquals(2, siblingsOfTwoWriters(a, a));
     }
 
-    /// The same through two replicas that replicate their writes to each other.
+    /// The same scenario, through two replicas that replicate their writes to each other.
     @Test
     void riakKv746TwoWritersAtTwoReplicasMakeTwoSiblings() {
         assertEquals(2, siblingsOfTwoWriters(a, b));
@@ -240,7 +240,7 @@ class KnownBugsTest {
                 >= TestLane.LIMITS.siblingsMax());
     }
 
-    /// The highest number of siblings at any time.
+    /// Returns the highest number of siblings at any time.
     private static int siblingsOfTwoWriters(TestLane... replicas) {
         VersionVector[] contexts = {VersionVector.EMPTY, VersionVector.EMPTY};
         int most = 0;

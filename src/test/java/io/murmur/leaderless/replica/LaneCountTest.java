@@ -28,7 +28,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// How a lane handles increments, tested by its decisions.
+/// Tests how a lane handles increments, by checking its decisions.
 class LaneCountTest {
 
     private static final long SOON = TestLane.WALL + 1_000;
@@ -131,8 +131,8 @@ class LaneCountTest {
         }
     }
 
-    /// The first replica has not heard that the expiry was extended. Its earlier increments must still count,
-    /// since the other replica knows of the extension.
+    /// The first replica does not know that the expiry was extended. Its earlier increments must still count,
+    /// because the other replica knows of the extension.
     @Test
     void keepsIncrementsWhenAnExtensionArrivesLate() {
         write(lane, Mutation.of(Value.of("0"), SOON));

@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// How a lane handles elements of collections, tested by its decisions.
+/// Tests how a lane handles elements of collections, by checking its decisions.
 class LaneElementTest {
 
     private static final long SOON = TestLane.WALL + 1_000;

@@ -33,7 +33,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// How a lane handles values that expire, tested by its decisions.
+/// Tests how a lane handles values that expire, by checking its decisions.
 class LaneExpiryTest {
 
     private static final long SOON = TestLane.WALL + 1_000;

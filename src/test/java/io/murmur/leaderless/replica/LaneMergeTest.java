@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// How a lane handles merges, lookups and gaps from its peers, tested by its decisions.
+/// Tests how a lane handles merges, lookups and gaps from its peers, by checking its decisions.
 class LaneMergeTest {
 
     private final TestLane lane = new TestLane(0xA);

@@ -16,7 +16,7 @@ import io.murmur.machine.Safeguards;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What a lane does so that no operation slips through a move.
+/// Tests that a lane handles no operation incorrectly while a replica moves.
 class LaneMoveTest {
 
     /// A coordinator that still counts the old replicas must find no quorum among those that know the new ones.
@@ -32,7 +32,7 @@ class LaneMoveTest {
         return answerOf(new TestLane(0xA, safeguards), merge);
     }
 
-    /// The replica in whose place it has come may have carried out the operation.
+    /// The replica that it replaces may have executed the operation.
     @Test
     void newReplicaDoesNotDenyEarlierOperations() {
         assertEquals("FORGOTTEN", memoryAfterJoining(Safeguards.ALL));
@@ -53,7 +53,7 @@ class LaneMoveTest {
                 .getFirst();
     }
 
-    /// A write that was forwarded or delayed must not arrive behind the search for keys.
+    /// A forwarded or delayed write must not be applied after the scan for existing keys.
     @Test
     void createsNoEventThatAChangeOfProtocolWouldHide() {
         for (String key : List.of("reserved:k", "led:k")) {

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// How a lane handles deleted keys: when it votes for a purge, what a purge removes, and what is refused
+/// Tests how a lane handles deleted keys: when it votes for a purge, what a purge removes, and what is refused
 /// afterwards.
 class LanePurgeTest {
 

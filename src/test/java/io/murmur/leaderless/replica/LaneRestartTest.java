@@ -113,7 +113,7 @@ class LaneRestartTest {
         assertFalse(TestLane.events(lane.restart(false)).stream().anyMatch(LaneRestartTest::beginsIncarnation2));
     }
 
-    /// The record of executed operations was lost with the data. If the replica answered "never", a repeated
+    /// The record of executed operations was lost with the data. If the replica replied "never", a retried
     /// operation would be executed twice.
     @Test
     void doesNotDenyEarlierOperationsAfterDataLoss() {

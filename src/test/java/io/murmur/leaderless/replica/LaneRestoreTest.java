@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/// How a lane replaces a damaged row with the objects of other replicas.
+/// Tests how a lane replaces a damaged row with the objects of other replicas.
 class LaneRestoreTest {
 
     private static final Key KEY = Key.of("k");
@@ -37,7 +37,7 @@ class LaneRestoreTest {
     private final TestLane peer = new TestLane(0xB);
     private TestLane lane = new TestLane(0xA);
 
-    /// The damage that the loader reports for a key whose object cannot be read.
+    /// Returns the damage that the loader reports for a key whose object cannot be read.
     private static Loaded.Damage damageOf(StoredObject object) {
         List<Dot> dots = object.siblings().stream().map(Sibling::dot).toList();
         return new Loaded.Damage(ObjectDigest.contentOf(object), object.isAlive(), dots);
@@ -150,7 +150,7 @@ class LaneRestoreTest {
                 lane.routing(), KEY, Mutation.set(Value.of("v")), null, operation, Attempt.FIRST);
     }
 
-    /// A client that repeats the operation must not be told that it was executed.
+    /// A client that retries the operation must not be told that it was executed.
     @Test
     void forgetsOperationsWhoseEventsMayBeLost() {
         ReplicaReply safe = lookUpAfterLoss(new TestLane(0xA));

@@ -40,7 +40,7 @@ import io.murmur.machine.Value;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// How a lane creates events for writes, tested by its decisions.
+/// Tests how a lane creates events for writes, by checking its decisions.
 class LaneWriteTest {
 
     private final TestLane lane = new TestLane(0xA);

@@ -14,7 +14,7 @@ import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Decision;
 import io.murmur.machine.Key;
 
-/// Changes of the key `k` at a lane, each with a new operation, and their replies.
+/// Helpers that change the key `k` at a lane, each time with a new operation, and return the replies.
 final class OneKey {
 
     private OneKey() {}
@@ -35,7 +35,7 @@ final class OneKey {
         return write(at, mutation, Attempt.FIRST);
     }
 
-    /// The reason why the lane refuses the change.
+    /// Returns the reason why the lane refuses the change.
     static Refusal refusal(TestLane at, Mutation mutation) {
         var decision = createEvent(at, mutation, Attempt.FIRST);
         assertEquals(0, decision.events().size());
@@ -45,7 +45,7 @@ final class OneKey {
                 .reason();
     }
 
-    /// What the lane reports back when it merges an event whose sender lacked some of its siblings.
+    /// Merges an event into the lane, and returns what the lane reports about siblings that the sender lacked.
     static StoredObject beyond(TestLane at, ReplicaReply.EventCreated created) {
         var decision =
                 at.handle(at.merge("k", created.object(), created.applied().toArray(Dot[]::new)));

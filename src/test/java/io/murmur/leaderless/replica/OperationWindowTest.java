@@ -14,7 +14,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/// Which operations a replica remembers, and which it may have forgotten.
+/// Tests which operations a replica remembers, and which it may have forgotten.
 class OperationWindowTest {
 
     private static OperationId id(long origin, long sequence) {

@@ -40,10 +40,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// One node's lane with its disk, for tests that go step by step. It has partitions 0 and 1. Keys without a
-/// prefix are in the default namespace, whose writes are synced. Writes of `os:*` are not synced. In `last:*`
-/// the last writer wins. Writes of `passive:*` are not sent to other replicas. In `sloppy:*` substitutes may
-/// accept writes for unreachable replicas. `led:*` has a leader, and `reserved:*` is being added.
+/// One node's lane with its disk, for step-by-step tests. It has the partitions 0 and 1, and these namespaces:
+///
+/// - Keys without a prefix are in the default namespace, whose writes are synced.
+/// - Writes of `os:*` are not synced.
+/// - In `last:*` the last writer wins.
+/// - Writes of `passive:*` are not sent to other replicas.
+/// - In `sloppy:*` substitutes (fallback nodes) may accept writes for unreachable replicas.
+/// - `led:*` has a leader.
+/// - `reserved:*` is being added.
 final class TestLane {
 
     static final long EPOCH = 7;
@@ -100,7 +105,8 @@ final class TestLane {
         this(node, node, safeguards);
     }
 
-    /// The lane of a node that is no replica of its partitions, but a substitute for unreachable ones.
+    /// Creates the lane of a node that is not a replica of its partitions, but a substitute for unreachable
+    /// replicas.
     static TestLane ofSubstitute(long node, Safeguards safeguards) {
         return new TestLane(node, node + 1, safeguards);
     }
@@ -108,7 +114,7 @@ final class TestLane {
     private TestLane(long node, long replica, Safeguards safeguards) {
         List<NodeId> replicas = List.of(new NodeId(replica));
         List<NodeId> own = List.of(new NodeId(node));
-        // A node that is a replica of nothing substitutes for nobody.
+        // A node can be a substitute only if it is a replica of some partition.
         PartitionMap map = node == replica
                 ? TestCluster.map(EPOCH, replicas, replicas)
                 : TestCluster.map(EPOCH, replicas, replicas, own, own);
@@ -188,17 +194,17 @@ final class TestLane {
         return new ReplicaRequest.Merge(routing(), Key.of(key), object, List.of(applied));
     }
 
-    /// Decides, and changes nothing.
+    /// Returns the lane's decision without applying it.
     Decision<Recorded, ReplicaReply> decide(@Nullable Refusal closed, ReplicaRequest.Change... requests) {
         return decideWhile(closed == null ? Set.of() : Set.of(closed), requests);
     }
 
-    /// Decides, and changes nothing.
+    /// Returns the lane's decision without applying it.
     Decision<Recorded, ReplicaReply> decideWhile(Set<Refusal> closed, ReplicaRequest.Change... requests) {
         return decideWhile(closed, false, requests);
     }
 
-    /// Decides, and changes nothing.
+    /// Returns the lane's decision without applying it.
     Decision<Recorded, ReplicaReply> decideWhile(
             Set<Refusal> closed, boolean takesRemovals, ReplicaRequest.Change... requests) {
         List<Loaded> batch = new ArrayList<>();
@@ -271,7 +277,7 @@ final class TestLane {
         return decision;
     }
 
-    /// An empty data directory.
+    /// Returns an empty data directory.
     static Disk blank() {
         return new Disk(List.of(), new ArrayList<>(), new TreeMap<>());
     }

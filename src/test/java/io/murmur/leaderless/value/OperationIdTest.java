@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// Operation ids: text, bytes, order.
+/// Tests the text form, the binary form and the order of operation ids.
 class OperationIdTest {
 
     @Test

@@ -272,7 +272,7 @@ public final class RandomHistory {
         reached.add(state);
     }
 
-    /// Any state of this history.
+    /// Returns a random state of this history.
     public Reached anyReached() {
         return reached.get(random.nextInt(reached.size()));
     }

@@ -19,7 +19,7 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// Which of the stored siblings readers see.
+/// Tests which of the stored siblings readers see.
 class StoredObjectTest {
 
     private static final ActorId A = new ActorId(new NodeId(1), 1);

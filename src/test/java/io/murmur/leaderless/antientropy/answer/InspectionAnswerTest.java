@@ -156,7 +156,7 @@ class InspectionAnswerTest {
         assertEquals(List.of(), flaws());
     }
 
-    /// It may just have been written to: it begins the next page, which the lane judges.
+    /// The segment may just have been written to. It therefore starts the next page, which the lane checks.
     @Test
     void aSegmentUnlikeItsTreeComesFirstInItsPage() {
         Key gone = putMany().get(20);

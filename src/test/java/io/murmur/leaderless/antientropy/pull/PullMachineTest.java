@@ -35,7 +35,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Pulls by inputs and outputs, at A: it shares partitions 0 and 2 with B, and 1 with C.
+/// Tests the pull machine of node A by its inputs and outputs. A shares partitions 0 and 2 with B, and partition 1
+/// with C.
 class PullMachineTest {
 
     private static final NodeId A = new NodeId(0xA);
@@ -159,9 +160,9 @@ class PullMachineTest {
         return assertInstanceOf(type, said.getFirst().message());
     }
 
-    /// Up to the moment at which B has sent what is missing.
+    /// Runs a pull until B has sent the missing data.
     ///
-    /// @return what A does about it
+    /// @return the messages that A sends in response
     private List<Said> fetched(long number) {
         var own = only(SyncRequest.ShowClocks.class, A, told(number, 0));
         var clocks = new SyncReply.ClocksShown(

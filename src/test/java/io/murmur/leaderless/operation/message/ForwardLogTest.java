@@ -9,7 +9,7 @@ import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/// Copies of handed-over operations.
+/// Tests the detection of duplicates among forwarded operations.
 class ForwardLogTest {
 
     private final ForwardLog log = new ForwardLog();

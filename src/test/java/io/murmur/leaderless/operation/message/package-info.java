@@ -1,4 +1,4 @@
-/// Tests of what is judged of messages before a machine sees them.
+/// Tests the checks that are made on messages before they reach a state machine.
 @NullMarked
 package io.murmur.leaderless.operation.message;
 

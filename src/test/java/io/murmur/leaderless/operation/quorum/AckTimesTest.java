@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-/// For how long a replica may be silent: as long as replicas are lately, within bounds.
+/// Tests that the timeout for a replica follows recent acknowledgement times, within bounds.
 final class AckTimesTest {
 
     private static final long MILLI = 1_000_000;

@@ -48,8 +48,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/// Writes whose answers depend on their order meet at the first replica that can be reached: that is A, then B, then C.
-/// This is the coordinator of B. And nobody waits for nodes that cannot be counted on any more.
+/// Tests that writes whose replies depend on their order go to the first reachable replica: A, then B, then C. The
+/// coordinator under test runs on B. Also tests that operations do not wait for silent nodes.
 class AnswersInTurnTest {
 
     private static final NodeId A = new NodeId(0xA);
@@ -148,7 +148,7 @@ class AnswersInTurnTest {
         only(ReplicaRequest.CreateEvent.class, B, submit(knowing));
     }
 
-    /// The other one may not have noticed that the first is there again.
+    /// The forwarding node may not have noticed that the first replica is back.
     @Test
     void whatWasForwardedIsCarriedOut() {
         var forward = new PeerMessage.Forward(9, new PeerMessage.Serial(1, 1), put(ADD), 500);

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// How many replicas of a key have to hold, or remember, something.
+/// Tests how many replicas of a key must hold a value or remember an operation.
 class LevelTest {
 
     @ParameterizedTest

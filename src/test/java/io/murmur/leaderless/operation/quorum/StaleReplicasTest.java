@@ -19,7 +19,7 @@ import io.murmur.machine.dialogue.Voters;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Whom reads ask last, by what they were answered before.
+/// Tests which replicas a read asks last, based on their earlier replies.
 class StaleReplicasTest {
 
     private static final NodeId A = new NodeId(1);
@@ -37,7 +37,7 @@ class StaleReplicasTest {
         return new Now(millis * 1_000_000, millis);
     }
 
-    /// `A` and `B` answer so many reads; what one of them lacks the other has.
+    /// Simulates `times` reads to which `A` and `B` reply. `B` holds the value, which `A` may lack.
     private void read(int times, StoredObject heldByA) {
         Target target = new Target(A, 0, 1, Voters.of(REPLICAS), List.of(), false, 0);
         var request =
@@ -72,7 +72,7 @@ class StaleReplicasTest {
         }
     }
 
-    /// Nobody hears how it is doing meanwhile.
+    /// Reads learn nothing about the replica while it is asked last.
     @Test
     void itIsAskedAgainAfterItsRestAndOneAnswerDecides() {
         read(100, StoredObject.ABSENT);

@@ -21,30 +21,31 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The commands of a transcript:
+/// Executes the commands of a transcript:
 ///
-/// - `cluster a b c w 2 r 2`: these nodes start; `d` to `f` own nothing. With `in turn` behind it, writes whose answers
-/// depend on their order meet at the first replica; else each is carried out where a client asks for it.
-/// - `a set k v`, `a del k`, `a get k`, `a add k 5`, `a sadd k x y`, `a srem k x`, `a hset k f v`, `a hdel k f`: a
-/// client asks node a; `a expire k 500`: so that k ends so many
-/// milliseconds after the start. Behind it `knowing {a:1}` gives the context of a write, `as x` a name to the
-/// operation, and `again` says that it may have been sent before.
-/// - `deliver a b`, `drop a b`, `repeat a b`: what becomes of the oldest message from a to b.
-/// - `sync a`: what a is writing is on its disk. `settle`: everything arrives and is synced; only answers are
-/// told.
-/// - `crash a losing`, `crash a keeping`: power fails before, or after, that. `start a`, `start a clean`: it
-/// starts.
-/// - `wait 200`: so many milliseconds pass. `epoch a 2`: a learns of a newer partition map. `row a k`: what a's
-/// disk holds.
+/// - `cluster a b c w 2 r 2` starts these nodes. The nodes `d` to `f` own nothing. With `in turn` appended, writes
+///   whose replies depend on their order go to the first replica. Otherwise each write is executed on the client's
+///   node.
+/// - `a set k v`, `a del k`, `a get k`, `a add k 5`, `a sadd k x y`, `a srem k x`, `a hset k f v` and `a hdel k f`
+///   send a client request to node a. `a expire k 500` makes k expire 500 milliseconds after the start. An appended
+///   `knowing {a:1}` gives the context of a write, `as x` names the operation, and `again` marks it as a possible
+///   retry.
+/// - `deliver a b`, `drop a b` and `repeat a b` deliver, drop or duplicate the oldest message from a to b.
+/// - `sync a` completes the pending disk write of a. `settle` delivers and syncs everything, and prints only the
+///   replies to clients.
+/// - `crash a losing` and `crash a keeping` cut the power before or after the pending disk write. `start a` and
+///   `start a clean` start the node.
+/// - `wait 200` advances time by 200 milliseconds. `epoch a 2` gives a a newer partition map. `row a k` prints the
+///   row on the disk of a.
 ///
-/// Every other line but `<`, which is what happened, is a comment.
+/// Lines that begin with `<` record what happened. All other lines are comments.
 final class Script {
 
     private final TreeMap<String, OperationId> operations = new TreeMap<>();
     private @Nullable TranscriptCluster stage;
     private long tickets;
 
-    /// The transcript with what happens now behind each command.
+    /// Runs the transcript and returns it with the actual results after each command.
     static String played(List<String> transcript) {
         Script script = new Script();
         StringBuilder text = new StringBuilder();

@@ -8,15 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/// A few nodes, and the messages between them, which arrive when the transcript says so. All nodes but those named
-/// `d` to `f` own the one partition there is.
+/// A few nodes and the messages between them, which are delivered when the transcript says so. There is one
+/// partition, owned by all nodes except `d` to `f`.
 final class TranscriptCluster {
 
     private record QueuedMessage(NodeId from, NodeId to, Message message) {}
 
     private final TreeMap<NodeId, TranscriptNode> nodes = new TreeMap<>();
     private final List<NodeId> replicas = new ArrayList<>();
-    /// What the clocks of all nodes say when a transcript begins.
+    /// The wall time on all nodes when a transcript begins.
     static final long WALL = 1_700_000_000_000L;
 
     private final List<QueuedMessage> underWay = new ArrayList<>();
@@ -25,8 +25,8 @@ final class TranscriptCluster {
     private final boolean inTurn;
     private long millis;
 
-    /// @param inTurn whether writes whose answers depend on their order meet at the first replica; if not, each node
-    ///     takes itself for the first, as if it could not see the others
+    /// @param inTurn whether writes whose replies depend on their order go to the first replica. If false, each
+    ///     node acts as the first replica, as if the others were unreachable.
     TranscriptCluster(List<NodeId> ids, int writeQuorum, int readQuorum, boolean inTurn) {
         this.inTurn = inTurn;
         this.namespaces = new Namespaces(TestNamespace.active("default", writeQuorum, readQuorum), List.of());
@@ -55,7 +55,7 @@ final class TranscriptCluster {
         return node;
     }
 
-    /// Whether it is there, and up.
+    /// Returns whether the node exists and is running.
     boolean isAlive(NodeId id) {
         TranscriptNode node = nodes.get(id);
         return node != null && node.isAlive();
@@ -81,14 +81,14 @@ final class TranscriptCluster {
         said.add(what);
     }
 
-    /// What was said since the last call.
+    /// Returns the lines that were printed since the last call.
     List<String> said() {
         List<String> lines = List.copyOf(said);
         said.clear();
         return lines;
     }
 
-    /// The oldest message from one node to another arrives.
+    /// Delivers the oldest message from one node to another.
     void deliver(NodeId from, NodeId to) {
         deliver(take(from, to));
     }
@@ -101,12 +101,12 @@ final class TranscriptCluster {
         }
     }
 
-    /// It is lost.
+    /// Drops the oldest message from one node to another.
     void drop(NodeId from, NodeId to) {
         take(from, to);
     }
 
-    /// It is kept, and arrives once more later.
+    /// Delivers the oldest message, and keeps a duplicate for later delivery.
     void repeat(NodeId from, NodeId to) {
         QueuedMessage letter = take(from, to);
         underWay.addFirst(letter);
@@ -124,7 +124,7 @@ final class TranscriptCluster {
                 "nothing is under way from " + TranscriptText.node(from) + " to " + TranscriptText.node(to));
     }
 
-    /// Everything arrives and is synced, in the order it was sent, until nothing happens any more.
+    /// Delivers all messages in the order of sending and syncs all disks, until the cluster is idle.
     void settle() {
         boolean moved = true;
         while (moved) {
@@ -139,7 +139,7 @@ final class TranscriptCluster {
         }
     }
 
-    /// Time passes; every node looks at its deadlines once.
+    /// Advances time, and lets every node check its deadlines once.
     void waitMillis(long passed) {
         millis += passed;
         nodes.values().forEach(TranscriptNode::tick);

@@ -39,8 +39,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// One node on a [TranscriptCluster]: coordinator, lane and disk. A batch is on its way to the disk until the
-/// transcript says that it is synced.
+/// One node of a [TranscriptCluster], with a coordinator, a lane and a disk. A batch stays pending until the
+/// transcript syncs it.
 final class TranscriptNode {
 
     private static final int PARTITION = 0;
@@ -74,7 +74,7 @@ final class TranscriptNode {
     private LaneState newState() {
         List<Integer> partitions = stage.replicas().contains(id) ? List.of(PARTITION) : List.of();
         LaneState fresh = new LaneState(new ActorId(id, 1), partitions, LIMITS);
-        // The stage begins when every replica has written down who it is.
+        // A transcript begins after every replica has persisted its identity.
         decider.decide(fresh, new LaneCommand.Start(true, false), now())
                 .events()
                 .forEach(recorded -> decider.evolve(fresh, recorded));
@@ -97,7 +97,7 @@ final class TranscriptNode {
         carryOut(decider.decide(state, new LaneCommand.Start(clean, false), now()));
     }
 
-    /// Power fails; what is on its way to the disk has arrived there, or has not.
+    /// Simulates a power failure. The pending batch reaches the disk only if `keeping` is true.
     void crash(boolean keeping) {
         alive = false;
         waiting.clear();
@@ -171,9 +171,9 @@ final class TranscriptNode {
                 + decision.events().stream().map(TranscriptText::recorded).collect(Collectors.joining(", ")));
     }
 
-    /// What was on its way to the disk is there.
+    /// Completes the pending disk write.
     ///
-    /// @return whether anything was
+    /// @return whether a write was pending
     boolean sync() {
         Decision<Recorded, ReplicaReply> written = syncing;
         if (written == null) {

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Plays every transcript: its commands must lead to what it says happened.
+/// Runs every transcript, and checks that its commands produce the recorded results.
 class TranscriptTest {
 
     private static final Path TRANSCRIPTS = Path.of("src", "test", "resources", "scenarios", "active");

@@ -32,10 +32,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/// How a transcript says things: nodes by letter, dots as `a:1` (`a~2:1` in a second incarnation), contexts
-/// as `{a:1 b:3}`, objects as their siblings, their context, and what was superseded of increments. `a:4+7`
-/// says that a has added 7 in all, `less a:4+7` that so much of it was superseded; `a:4.x` is the member x of a set,
-/// `a:4.f=v` a field of a hash.
+/// Formats values for a transcript:
+///
+/// - A node is a letter.
+/// - A dot is `a:1`, or `a~2:1` in a second incarnation.
+/// - A context is `{a:1 b:3}`.
+/// - An object is its siblings, its context and its superseded increments.
+/// - `a:4+7` means that a has added 7 in total. `less a:4+7` means that this amount was superseded.
+/// - `a:4.x` is the member x of a set, and `a:4.f=v` is a field of a hash.
 final class TranscriptText {
 
     private TranscriptText() {}

@@ -1,8 +1,8 @@
-/// Dialogues of active replication as texts that anyone can review.
+/// Tests active replication with message transcripts that are easy to review.
 ///
-/// [TranscriptTest] is the entry: it runs the commands of each file in `src/test/resources/scenarios/active` on a
-/// [Stage] of a few nodes and compares what happened with what the file says. Source of the idea: etcd-io/raft,
-/// `testdata` and `rafttest`.
+/// Start at [TranscriptTest]. It runs the commands of each file in `src/test/resources/scenarios/active` on a
+/// [TranscriptCluster], and compares the results with the file. The idea comes from `testdata` and `rafttest` in
+/// etcd-io/raft.
 @NullMarked
 package io.murmur.leaderless.operation.transcript;
 

@@ -31,7 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Restoring by inputs and outputs: A's rows are damaged; of five replicas three have to hold a write.
+/// Tests restoring damaged rows of node A by inputs and outputs. N = 5, W = 3.
 class RestoreMachineTest {
 
     private static final NodeId A = new NodeId(0xA);
@@ -216,7 +216,8 @@ class RestoreMachineTest {
         assertEquals(2 * 4, sent(ReplicaRequest.Read.class).size());
     }
 
-    /// Of many keys whose other replicas are silent, those found first are due again before the last had a turn.
+    /// If the other replicas of many keys are silent, the first keys are due for a retry before the last keys have
+    /// been tried.
     @Test
     void eachKeyHasItsTurn() {
         machine = new RestoreMachine(settings(Safeguards.ALL, 1, 8), new DialogueTable(7).keep());
@@ -240,7 +241,7 @@ class RestoreMachineTest {
         assertEquals(List.of(), outputs);
     }
 
-    /// To show nothing of it would be wrong.
+    /// Treating the key as absent would be wrong.
     @Test
     void theOnlyCopyStaysAsItIs() {
         cluster = ClusterState.of(A, TestCluster.map(1, List.of(A)));

@@ -54,7 +54,7 @@ final class LossModel {
             Set<Dot> late,
             VersionVector purgedContext) {
 
-        /// The violated guarantee; empty if there is none.
+        /// Returns the violated guarantee, or an empty string if there is none.
         String flaw() {
             for (Replica replica : replicas) {
                 for (Sibling sibling : replica.object().siblings()) {

@@ -40,7 +40,7 @@ final class PurgeModel {
         /// A request of an exchange.
         record Asked(int by, int of, int epoch) implements Sent {}
 
-        /// The answer to that request.
+        /// The reply to that request.
         record Fetched(int to, StoredObject object, PartitionClock clock, int epoch) implements Sent {}
 
         record Voted(int by, StoredObject object) implements Sent {}

@@ -26,7 +26,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// What readers see of hashes, sets and sorted sets in single objects. `ObjectMergeTest` covers histories.
+/// Tests how single objects are shown as hashes, sets and sorted sets. `ObjectMergeTest` covers histories.
 class CollectionViewTest {
 
     private static final ActorId A = new ActorId(new NodeId(1), 1);

@@ -22,7 +22,7 @@ import io.murmur.machine.Value;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What readers see of increments in single objects. `ObjectMergeTest` covers histories.
+/// Tests how the increments in single objects are shown to readers. `ObjectMergeTest` covers histories.
 class CounterViewTest {
 
     private static final ActorId A = new ActorId(new NodeId(1), 1);
@@ -109,7 +109,7 @@ class CounterViewTest {
         return merge.write(object, object.past(), new Sibling(dot, 9, new OperationId(9, 9), null));
     }
 
-    /// What was superseded of the earlier counter must not be subtracted from the new one.
+    /// The superseded amount of the earlier counter must not be subtracted from the new counter.
     @Test
     void aCounterStartedAnewSubtractsNothing() {
         StoredObject three = merge.add(StoredObject.ABSENT, amount(new Dot(A, 1), 3, 1), NOW);
