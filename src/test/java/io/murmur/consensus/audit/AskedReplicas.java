@@ -31,7 +31,8 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Three replicas that answer an [Inquiry]. A test changes their rows one by one, as a log would or would not.
+/// Three replicas that reply to an [Inquiry]. A test changes their rows one by one, either consistently with a log or
+/// not.
 final class AskedReplicas {
 
     private static final int PAGE_ROWS = 50;
@@ -93,9 +94,9 @@ final class AskedReplicas {
     final List<Replica> all = new ArrayList<>();
     final List<NodeId> nodes = new ArrayList<>();
     final Correlations numbers = new DialogueTable(1).open();
-    /// How many messages replicas got.
+    /// The number of messages that the replicas received.
     int asked;
-    /// Runs before each answer.
+    /// Runs before each reply.
     Runnable meanwhile = () -> {};
 
     private final ArrayDeque<Sent> sent = new ArrayDeque<>();
@@ -109,7 +110,7 @@ final class AskedReplicas {
         }
     }
 
-    /// An entry that all replicas apply.
+    /// Applies a log entry on all replicas.
     void applyAll(long index, String key, @Nullable String value) {
         all.forEach(replica -> replica.apply(index, key, value));
     }
@@ -123,7 +124,7 @@ final class AskedReplicas {
         return read;
     }
 
-    /// Lets an inquiry come to its end.
+    /// Runs an inquiry to completion.
     <R> R run(Inquiry<R> inquiry) {
         long millis = 0;
         inquiry.begin(new Now(0, 0), out);

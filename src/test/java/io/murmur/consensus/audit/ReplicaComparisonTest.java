@@ -69,7 +69,7 @@ final class ReplicaComparisonTest {
         assertEquals(KEYS + 1, found.rows());
     }
 
-    /// A follower applies entries late. What it lacks is no difference.
+    /// A follower applies entries late. Rows that it has not applied yet are not a difference.
     @Test
     void waitsForReplicasThatAreBehind() {
         for (int i = 1; i <= 20; i++) {
@@ -88,7 +88,8 @@ final class ReplicaComparisonTest {
         replicas.all.forEach(replica -> assertEquals(State.COMPARED, stateOf(found, replica)));
     }
 
-    /// Clients write and delete all the time, and each replica applies that at its own pace. One row is wrong.
+    /// Clients write and delete continuously, and each replica applies the entries at its own pace. One row is
+    /// wrong.
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
     void findsOneWrongRowAmongManyWrites(long seed) {
@@ -133,7 +134,7 @@ final class ReplicaComparisonTest {
         assertEquals(List.of("key1"), keysOf(found));
     }
 
-    /// Rows of a leader that cannot be read are a finding, and the others are compared nevertheless.
+    /// Unreadable rows of the leader are reported, and the other replicas are still compared.
     @Test
     void reportsRowsThatCannotBeRead() {
         first.condition = Condition.UNREADABLE;
@@ -151,7 +152,7 @@ final class ReplicaComparisonTest {
         assertEquals(0, found.rows());
     }
 
-    /// The leader that two replicas follow does not answer any more.
+    /// The leader that two replicas follow has stopped replying.
     @Test
     void countsOnNoLeaderThatIsAway() {
         last.leader = new NodeId(1);

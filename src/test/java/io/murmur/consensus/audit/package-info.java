@@ -1,4 +1,4 @@
-/// Comparing replicas that are only rows in memory.
+/// Tests the comparison of replicas, with rows in memory.
 @NullMarked
 package io.murmur.consensus.audit;
 

@@ -20,13 +20,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Puts each fault, and each pair of faults that are close together, before each message and sync of a transaction with
-/// three participants.
+/// Injects each fault, and each pair of nearby faults, before each message and sync of a transaction with three
+/// participants.
 @Execution(ExecutionMode.CONCURRENT)
 final class CommitEnumerationTest {
 
     private static final int PAIR_DISTANCE_MAX = 4;
-    /// Faults are put before so many deliveries. A transaction without faults has fewer.
+    /// The number of deliveries before which faults are injected. A transaction without faults has fewer
+    /// deliveries.
     private static final int DELIVERIES = 24;
 
     private record Case(

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Spreads the steps of a backup's cut over the course of a transaction with three participants, with and without a
-/// fault. The cut must have all three keys or none.
+/// Interleaves the steps of a backup's consistent cut with a transaction that has three participants, with and
+/// without a fault. The cut must contain all three keys or none.
 @Execution(ExecutionMode.CONCURRENT)
 final class CutTest {
 

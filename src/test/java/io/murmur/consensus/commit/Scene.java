@@ -49,14 +49,14 @@ import org.jspecify.annotations.Nullable;
 /// the client is connected to a fourth node. Messages wait in one queue, so a test can put a fault before any of them.
 final class Scene {
 
-    /// What can happen instead of the next delivery or sync.
+    /// A fault that replaces the next delivery or sync.
     enum Fault {
         LOSE,
-        /// The message arrives after the others have taken the coordinator for dead for a while.
+        /// The message is delayed until the other nodes have considered the coordinator dead for a while.
         DELAY,
         /// The coordinator's process ends.
         CRASH,
-        /// All participants start again from their rows.
+        /// All participants restart from their rows.
         RESTART_PARTICIPANTS,
         /// The coordinator and the home group are cut off from the other two groups.
         PARTITION
@@ -97,12 +97,12 @@ final class Scene {
     private boolean isPartitioned;
     private boolean isSuspected;
 
-    /// `committed`, `aborted`, or `unknown` as long as the client was told neither.
+    /// The outcome reported to the client: `committed`, `aborted`, or `unknown` until one of the two is reported.
     String told = "unknown";
-    /// How often the client was told something.
+    /// The number of replies that the client received.
     int replies;
 
-    /// How many deliveries a fault could have replaced.
+    /// The number of deliveries that a fault could have replaced.
     int deliveries;
 
     /// Whether keys were still locked after the coordinator had been away for five seconds.
@@ -111,7 +111,7 @@ final class Scene {
     /// Whether a node has listed the transaction as blocked by then.
     boolean wasListed;
 
-    /// The replies to commands of a backup that nobody has taken.
+    /// The replies to backup commands that the test has not consumed yet.
     final ArrayDeque<Reply> backupReplies = new ArrayDeque<>();
 
     /// Runs before each delivery and each step of time.
@@ -127,10 +127,10 @@ final class Scene {
         }
     }
 
-    /// Runs the transaction and all that follows, until nothing is left to do.
+    /// Runs the transaction and everything that follows from it, until the cluster is idle.
     ///
-    /// @param runsAtCoordinator whether the command is one that the groups cannot divide
-    /// @param faults by the number of the delivery that they precede
+    /// @param runsAtCoordinator whether the command cannot be split among the groups
+    /// @param faults the faults, by the number of the delivery that they precede
     void run(CommitProtocol protocol, boolean runsAtCoordinator, Map<Integer, Fault> faults, Return back) {
         Map<Key, GroupId> places = new LinkedHashMap<>();
         groups.forEach(group -> places.put(group.key(), new GroupId(group.place)));
@@ -162,7 +162,7 @@ final class Scene {
         }
     }
 
-    /// The coordinator's disk writes nothing until [#resumeDisk].
+    /// Stalls the coordinator's disk until [#resumeDisk] is called.
     void stallDisk() {
         isDiskStalled = true;
     }
@@ -173,7 +173,8 @@ final class Scene {
         pass(2_000, Map.of());
     }
 
-    /// An operator resolves the client's transactions at a node. Then the home group has time to forget them.
+    /// Resolves the client's transactions at a node, as an operator would. Then gives the home group time to forget
+    /// them.
     List<Resolution> resolveAt(int place) {
         List<Resolution> outcomes = new ArrayList<>();
         nodes.get(place).coordinator.resolve(new NodeId(CLIENT), results -> outcomes.addAll(results.values()));
@@ -192,7 +193,7 @@ final class Scene {
         return !backupReplies.isEmpty();
     }
 
-    /// The sum over all nodes.
+    /// Returns the count of an event, summed over all nodes.
     long count(CommitMeter.Event event) {
         return nodes.stream().mapToLong(node -> node.counts.of(event)).sum();
     }
@@ -201,7 +202,7 @@ final class Scene {
         return groups.stream().allMatch(Group::isWritten);
     }
 
-    /// What is wrong at the end; null if nothing is.
+    /// Returns the guarantee that is violated at the end, or null if there is none.
     @Nullable
     String violation() {
         long written = groups.stream().filter(Group::isWritten).count();
@@ -256,7 +257,7 @@ final class Scene {
         private final int place;
         private final CommitCounts counts = new CommitCounts();
         private final List<byte[]> log = new ArrayList<>();
-        /// The requests without a reply by their numbers, each with its id and its timeout.
+        /// The pending requests by number, each with its id and its deadline.
         private final Map<Long, Open> open = new TreeMap<>();
 
         private record Open(long id, long untilMillis) {}
@@ -339,7 +340,7 @@ final class Scene {
             return true;
         }
 
-        /// The process may end before the record is on the disk, or before it hears of that.
+        /// The process may crash before the record is on disk, or before it learns that the record is.
         @Override
         public void log(Consumer<BytesWriter> record) {
             BytesWriter out = new BytesWriter(0);

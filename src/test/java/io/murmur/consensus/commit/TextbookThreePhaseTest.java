@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// Skeen's three-phase commit ends a transaction by timeouts. That is safe only if a silent node is a dead one.
+/// Skeen's three-phase commit ends a transaction by timeouts. This is safe only if a silent node has really crashed.
 final class TextbookThreePhaseTest {
 
     private static final int PARTICIPANTS = 3;
@@ -25,9 +25,10 @@ final class TextbookThreePhaseTest {
         COMMITTED
     }
 
-    /// The outcomes of all participants if the coordinator fails after some messages of its last two rounds.
+    /// Returns the outcomes of all participants if the coordinator fails after some messages of its last two
+    /// rounds.
     ///
-    /// @param side a bit for each participant, which says on which side of a partition it is
+    /// @param side a bit for each participant that gives its side of a network partition
     private static Set<Boolean> outcomes(int messages, int side) {
         List<State> states = new ArrayList<>(Collections.nCopies(PARTICIPANTS, State.PREPARED));
         for (int sent = 0; sent < messages; sent++) {

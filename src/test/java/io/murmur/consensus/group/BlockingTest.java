@@ -108,7 +108,7 @@ final class BlockingTest implements GroupStep, CallerStep {
         List<Long> waiting = IntStream.range(0, 100)
                 .mapToObj(_ -> call("BLPOP other queue 0"))
                 .toList();
-        // Each is tried again meanwhile, and keeps its place.
+        // Each blocked command is retried in the meantime, and keeps its place in the queue.
         pass(2 * BlockedCalls.AGAIN_MILLIS_MAX);
         call("RPUSH queue a b");
         pass(1_000);

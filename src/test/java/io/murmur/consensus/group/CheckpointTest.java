@@ -9,7 +9,7 @@ import io.murmur.consensus.raft.RaftFormat;
 import io.murmur.consensus.raft.RaftRecord;
 import org.junit.jupiter.api.Test;
 
-/// What a replica must still know of a recovery after a start.
+/// Tests the recovery state that a replica must keep across a restart.
 class CheckpointTest {
 
     @Test

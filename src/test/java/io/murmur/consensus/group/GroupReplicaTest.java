@@ -63,7 +63,7 @@ class GroupReplicaTest {
         assertNotNull(readFromDeposedLeader());
     }
 
-    /// A leader that does not know yet that others have elected another one.
+    /// Reads from a leader that does not know yet that another leader was elected.
     private @Nullable Reply readFromDeposedLeader() {
         a.lead(b, c);
         b.lead(c);
@@ -213,7 +213,7 @@ class GroupReplicaTest {
         assertEquals(Replies.NO_LISTING, a.answer(1, 6));
     }
 
-    /// Whoever got a vote that is forgotten must lack an entry that a majority holds.
+    /// A candidate that received a vote that was since forgotten must lack an entry that a majority holds.
     @Test
     void blankReplicaGetsRowsWhenOthersHoldMajority() {
         a.lead(b, c);
@@ -253,7 +253,8 @@ class GroupReplicaTest {
         assertTrue(joining.hasAskedForRows());
     }
 
-    /// Else its answers would be given when the entry of the epoch is committed, before their own is.
+    /// Otherwise the batch's replies would be sent when the epoch's entry commits, before the batch's own entry
+    /// does.
     @Test
     void openBatchGoesToTheLogBeforeTheEntryOfANewEpoch() {
         a.lead(b, c);
@@ -298,7 +299,7 @@ class GroupReplicaTest {
         assertTrue(b.isLeader());
     }
 
-    /// Else the key could be there again after the leader has changed.
+    /// Otherwise the key could reappear after a leader change.
     @Test
     void logsThatKeyHasExpiredBeforeItSaysSo() {
         a.lead(b, c);

@@ -10,7 +10,7 @@ import io.murmur.resp.Request;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// `WATCH` notices that an absent key has come and gone.
+/// Tests that `WATCH` notices when an absent key is created and removed again.
 final class KeyVersionsTest {
 
     private static GroupMessage.Watched watchedIn(Reply versions) {

@@ -94,7 +94,7 @@ final class LateCommandsTest {
                 resendPipeline(Safeguards.without(Safeguard.RUN_ONCE_PER_TERM)));
     }
 
-    /// The third command overtakes the second one, and takes the first reply of that one to the log.
+    /// The third command overtakes the second one, and carries the second command's first reply into the log.
     private List<@Nullable Reply> resendPipeline(Safeguards safeguards) {
         calls = begin(safeguards);
         atOtherNode("SET", "lock", "theirs");
@@ -113,7 +113,7 @@ final class LateCommandsTest {
         return Arrays.asList(calls.told(set), calls.told(get));
     }
 
-    /// Returns the first attempt, which is still on its way.
+    /// Abandons an increment and returns its first attempt, which is still in flight.
     private Submit abandonIncrement() {
         long id = calls.ask(1, "INCR", "n");
         Submit late = calls.take();

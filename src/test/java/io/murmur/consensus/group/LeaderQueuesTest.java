@@ -17,7 +17,7 @@ import io.murmur.resp.Request;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Which commands wait at a leader, and what it says about their time.
+/// Tests which commands wait at a leader, and the timings that the leader reports for them.
 final class LeaderQueuesTest {
 
     private static final long MILLI = 1_000_000;

@@ -11,7 +11,8 @@ import io.murmur.resp.Request;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The row of a transaction leaves every replica, although leaders change and no client uses the group.
+/// Tests that the row of a transaction is removed from every replica, even if leaders change and no client uses the
+/// group.
 final class LeftoverTransactionTest {
     private static final NodeId COORDINATOR = new NodeId(7);
     private static final TransactionId ID = new TransactionId(COORDINATOR, 0, 1, 1);
@@ -23,7 +24,7 @@ final class LeftoverTransactionTest {
     private final TestGroup c = all.get(2);
     private long number;
 
-    /// The coordinator has restarted, and knows nothing of the decision any more.
+    /// The coordinator has restarted and has forgotten the decision.
     @Test
     void newLeaderReportsAnInheritedDecisionWithoutWaitingAnew() {
         prepare();
@@ -63,7 +64,7 @@ final class LeftoverTransactionTest {
         assertFalse(c.hasTransaction());
     }
 
-    /// All replicas have the row afterwards.
+    /// Prepares the transaction, so that all replicas have its row.
     private void prepare() {
         a.lead(b, c);
         var header = new TransactionHeader(ID, CommitProtocol.THREE_PHASE, List.of(new GroupId(1)));

@@ -14,8 +14,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// A command that waits for a lock keeps its node from confirming later replies. Those then use up the bytes that a
-/// leader allows each node.
+/// A command that waits for a lock prevents its node from confirming later replies. Those replies then use up the
+/// byte limit that a leader has for each node.
 final class LockWaitTest {
 
     private static final long NODE = 7;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Rows in a sorted map.
 ///
-/// @param isOnDisk which rows a command cannot have at once
+/// @param isOnDisk selects the rows that a command must wait for, as if they were on disk
 public record MemoryRows(NavigableMap<Key, Row> rows, Predicate<Key> isOnDisk) implements Rows {
 
     public MemoryRows(NavigableMap<Key, Row> rows) {
@@ -80,7 +80,7 @@ public record MemoryRows(NavigableMap<Key, Row> rows, Predicate<Key> isOnDisk) i
         return new FrozenRows(copyOf(rows));
     }
 
-    /// Rows that do not follow later changes of `rows`.
+    /// Returns a copy that is not affected by later changes of `rows`.
     public static FrozenRows.Stored copyOf(NavigableMap<Key, Row> rows) {
         MemoryRows copy = new MemoryRows(new TreeMap<>(rows));
         return new FrozenRows.Stored() {

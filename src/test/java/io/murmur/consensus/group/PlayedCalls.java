@@ -24,7 +24,7 @@ final class PlayedCalls implements CallerStep {
     static final int TIMEOUT_MILLIS = 5_000;
     static final int BUSY_MILLIS_MAX = 30_000;
 
-    /// Commands and questions that were sent and have not arrived.
+    /// The commands and other requests that were sent and have not arrived.
     final ArrayDeque<Message> sent = new ArrayDeque<>();
 
     boolean isLeaderBusy;
@@ -40,7 +40,7 @@ final class PlayedCalls implements CallerStep {
         this.caller = new GroupCaller(self, members, new CallerSettings(10, 1_000, BUSY_MILLIS_MAX, safeguards));
     }
 
-    /// Returns the id for [#told].
+    /// Submits a command and returns its id for [#told].
     long ask(long connection, String... command) {
         var call = new GroupRequest(
                 ++lastId, connection, 0, GroupOperation.of(false, List.of(), List.of(Request.of(command))));
@@ -48,7 +48,7 @@ final class PlayedCalls implements CallerStep {
         return lastId;
     }
 
-    /// The reply of a command; null if its client still waits.
+    /// Returns the reply to a command, or null if its client is still waiting.
     @Nullable
     Reply told(long id) {
         return told.get(id);
@@ -67,7 +67,7 @@ final class PlayedCalls implements CallerStep {
         return (Submit) sent.remove();
     }
 
-    /// Delivers what a replica has sent to this node.
+    /// Delivers the messages that a replica has sent to this node.
     void hear(TestGroup replica) {
         for (GroupMessage.ToCaller message : replica.takeReplies(node)) {
             BytesWriter out = new BytesWriter(64);

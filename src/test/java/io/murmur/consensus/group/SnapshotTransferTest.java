@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// [SnapshotReceiver] and [SnapshotSender] with each other.
+/// Tests [SnapshotReceiver] and [SnapshotSender] together.
 class SnapshotTransferTest {
 
     private static final long FETCH = 7;
@@ -33,10 +33,10 @@ class SnapshotTransferTest {
     private final SnapshotSender supply = new SnapshotSender(step.raft, leaders, Safeguards.ALL);
     private SnapshotReceiver fetch = new SnapshotReceiver(1, FETCH, held, Safeguards.ALL, step);
     private long index;
-    /// The last page that was taken.
+    /// The number of the last page that the receiver accepted.
     private long taken;
     private int rowsSent;
-    /// What the leader had when it made the last page.
+    /// The leader's rows at the time it built the last page.
     private Map<Key, Row> atEnd = Map.of();
     private long numberOfEnd;
 
@@ -57,7 +57,7 @@ class SnapshotTransferTest {
         supply.note(name);
     }
 
-    /// Asks for a page, which may not arrive.
+    /// Requests a page, which is delivered only if `arrives` is true.
     private void ask(long since, boolean arrives) {
         supply.ask(away, new AskRows(1, true, FETCH, since, taken), step);
         supply.sendPages(step.raft.commitIndex(), 0, new ResultMemory(), step);
@@ -99,7 +99,7 @@ class SnapshotTransferTest {
         assertTrue(rowsSent < KEYS / 2, () -> "only what has changed: " + rowsSent);
     }
 
-    /// The leader may have forgotten the log behind the rows before they were stored.
+    /// The leader may have compacted the log entries after the snapshot before the receiver stored the rows.
     @Test
     void goesOnWithWhatChangedSinceTheEnd() {
         write(1);
@@ -118,7 +118,7 @@ class SnapshotTransferTest {
         assertEquals(2, rowsSent);
     }
 
-    /// The page may be dropped, and be sent again when the log has gone beyond it.
+    /// The page may be dropped, and be resent after the log has advanced past it.
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void cannotGoOnBehindTheLogOnceItHasAskedAgain(boolean hasRule) {

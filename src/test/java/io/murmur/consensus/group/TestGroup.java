@@ -42,7 +42,7 @@ final class TestGroup implements GroupStep {
     long wallMillis = 1_000_000;
     private final GroupReplica replica;
     final RaftReplica raft;
-    /// Keys whose rows a command cannot have at once.
+    /// The keys whose rows a command must wait for, as if they were on disk.
     final TreeSet<Key> onDisk = new TreeSet<>();
     private final MemoryRows rows = new MemoryRows(new TreeMap<>(), onDisk::contains);
     private final List<Sent> sent = new ArrayList<>();
@@ -52,7 +52,7 @@ final class TestGroup implements GroupStep {
     long roomBytes = Long.MAX_VALUE;
     boolean mayCopy = true;
     long nanos;
-    /// How much time passes between two looks of a running command.
+    /// The time that passes between two clock readings of a running command.
     long nanosPerLook;
     boolean mayTurnTimeBack;
     final TreeSet<NodeId> busy = new TreeSet<>();
@@ -61,7 +61,7 @@ final class TestGroup implements GroupStep {
 
     private final class Around implements Surroundings {
 
-        /// As if the namespace had been reserved just after each write.
+        /// Acts as if the namespace had been reserved just after each write.
         @Override
         public boolean isReserved(Key key) {
             return key.equals(Key.of("reserved"));
@@ -116,7 +116,7 @@ final class TestGroup implements GroupStep {
             voter.unreachable.addAll(List.of(new NodeId(1), new NodeId(2), new NodeId(3)));
         }
         unreachable.addAll(List.of(new NodeId(1), new NodeId(2), new NodeId(3)));
-        // Whoever sends a command to a replica without a leader makes it campaign.
+        // A command sent to a replica without a leader makes that replica campaign.
         submit(99, 1, "PING");
         unreachable.clear();
         TestGroup[] all = new TestGroup[voters.length + 1];
@@ -129,7 +129,7 @@ final class TestGroup implements GroupStep {
         settle(all);
     }
 
-    /// A command of a client of node `caller`, whose numbers count from 1.
+    /// Submits a command of a client on node `caller`. Command numbers start at 1.
     void submit(long caller, long number, String... command) {
         submit(caller, number, 1, command);
     }
@@ -138,7 +138,7 @@ final class TestGroup implements GroupStep {
         send(caller, number, attempt, false, List.of(), List.of(Request.of(command)));
     }
 
-    /// A command whose caller has the answers to all with lower numbers.
+    /// Submits a command whose caller has received the replies to all commands with lower numbers.
     void submitLast(long caller, long number, int attempt, String... command) {
         send(
                 new Name(new Caller(new NodeId(caller), 1), number, attempt),
@@ -152,7 +152,7 @@ final class TestGroup implements GroupStep {
         send(caller, number, 1, true, List.of(), List.of(commands));
     }
 
-    /// A transaction that depends on the version of a key.
+    /// Submits a transaction that depends on the version of a key.
     void transact(long caller, long number, Watched watched, Request command) {
         send(caller, number, 1, true, List.of(watched), List.of(command));
     }
@@ -187,7 +187,7 @@ final class TestGroup implements GroupStep {
         replica.endBatch(this);
     }
 
-    /// Takes what was sent to the caller at a node.
+    /// Removes and returns the messages that were sent to the caller on a node.
     List<GroupMessage.ToCaller> takeReplies(NodeId to) {
         List<GroupMessage.ToCaller> replies = new ArrayList<>();
         answers.removeIf(one -> one.name().caller().node().equals(to) && replies.add(one));
@@ -196,12 +196,12 @@ final class TestGroup implements GroupStep {
         return replies;
     }
 
-    /// Whether it has reported an open transaction to a node.
+    /// Returns whether this replica has reported an open transaction to a node.
     boolean hasReportedTo(NodeId to) {
         return sent.stream().anyMatch(one -> one.to().equals(to) && one.message() instanceof GroupMessage.InDoubt);
     }
 
-    /// The answer to a command; null if there is none yet.
+    /// Returns the reply to a command, or null if there is none yet.
     @Nullable
     Reply answer(long caller, long number) {
         return answers.stream()
@@ -236,7 +236,7 @@ final class TestGroup implements GroupStep {
         return answer(ASKER, asked);
     }
 
-    /// Lets what was sent to `to` arrive.
+    /// Delivers the messages that were sent to `to`.
     void deliver(TestGroup to) {
         for (Sent one : List.copyOf(sent)) {
             if (one.to().equals(to.node) && one.message() instanceof RaftMessage message) {
@@ -303,7 +303,7 @@ final class TestGroup implements GroupStep {
         }
     }
 
-    /// It is being copied to this node, which has nothing yet.
+    /// Creates an empty replica on a node to which the group is being copied.
     static TestGroup joining(NodeId node, List<TestGroup> whole) {
         var next = new Replicas(2, whole.stream().map(one -> one.node).toList(), node, null, false);
         TestGroup joining = new TestGroup(node, next, false, Safeguards.ALL);
@@ -319,7 +319,7 @@ final class TestGroup implements GroupStep {
         replica.tick(this);
     }
 
-    /// A command arrives, and then an epoch with the same replicas, before the batch has ended.
+    /// Submits a command, and then installs an epoch with the same replicas before the batch ends.
     void submitBeforeEpoch(long epoch, List<TestGroup> all, String... command) {
         Name name = new Name(new Caller(node, 1), 1, 1);
         replica.submit(
@@ -351,7 +351,7 @@ final class TestGroup implements GroupStep {
         return LockTable.hasOpen(rows);
     }
 
-    /// A replica of another node whose disk is blank asks for rows.
+    /// Makes a replica with a blank disk request rows from this replica.
     void askForRows(TestGroup blank) {
         askForRows(blank, false);
     }
@@ -361,7 +361,7 @@ final class TestGroup implements GroupStep {
         replica.endBatch(this);
     }
 
-    /// The last page that was sent; null if none was since the last call.
+    /// Returns the last page that was sent, or null if none was sent since the last call.
     @Nullable
     Page takePage() {
         Page last = null;
@@ -381,7 +381,7 @@ final class TestGroup implements GroupStep {
         loading.add(Objects.requireNonNull(wanted.key()));
     }
 
-    /// The rows are there that commands have waited for.
+    /// Completes the loading of the rows that commands are waiting for.
     void loaded() {
         loading.forEach(onDisk::remove);
         loading.clear();

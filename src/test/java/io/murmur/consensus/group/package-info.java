@@ -1,4 +1,4 @@
-/// Replicas of a group and callers, one schedule for each test.
+/// Tests of a group's replicas and callers. Each test runs one schedule of messages and syncs.
 @NullMarked
 package io.murmur.consensus.group;
 

@@ -20,19 +20,19 @@ final class ModelAcceptors {
     static final Key KEY = Key.of("k");
     static final int NEW = 0;
 
-    /// What happens to an acceptor beside messages.
+    /// Events other than messages that can happen to an acceptor.
     enum Fault implements Message {
         RESTART,
-        /// So much time passes that it folds its promises into its floors.
+        /// Enough time passes that the acceptor merges its promises into its floors.
         AGE
     }
 
-    /// @param answer null if the input has none
+    /// @param answer the acceptor's reply, or null if the input has none
     record Step(int state, PaxosMessage.@Nullable Answer answer) {}
 
     private record Input(int state, Message message) {}
 
-    /// All that can be seen of an acceptor.
+    /// The observable state of an acceptor.
     private record Appearance(Proposal held, Ballot floor, Ledger.Pledges pledges, List<Boolean> refusals) {}
 
     private final PlayedGroup group;
@@ -42,7 +42,7 @@ final class ModelAcceptors {
     private final Map<Appearance, Integer> states = new HashMap<>();
     private final Map<Input, Step> steps = new HashMap<>();
 
-    /// @param ballots all that may occur
+    /// @param ballots all ballots that may occur
     ModelAcceptors(Safeguards safeguards, List<Ballot> ballots) {
         this.group = new PlayedGroup(safeguards);
         this.ballots = ballots;

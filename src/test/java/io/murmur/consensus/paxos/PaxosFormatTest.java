@@ -33,7 +33,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The messages of Paxos, and what an acceptor stores.
+/// Tests the binary format of Paxos messages and of an acceptor's stored state.
 final class PaxosFormatTest {
 
     private static final Key KEY = Key.of("k");

@@ -18,11 +18,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// One register on three real acceptors, and a few commands that use real [Round]s. Each command returns the value, and
-/// may replace it. It has one attempt, and chooses its rounds as [Proposer] does.
+/// A model of one register on three real acceptors, with a few commands that use real [Round]s. Each command returns
+/// the value, and may replace it. A command has one attempt, and chooses its rounds as [Proposer] does.
 ///
-/// A request that was sent arrives at any time, any number of times or never, and its answer arrives or not. A late
-/// answer is the same as late further requests. One acceptor may restart, or age its promises.
+/// A request arrives at any time, any number of times or never, and its reply may be lost. A late reply is equivalent
+/// to a delay of the requests that follow it. One acceptor may restart, or age its promises.
 final class PaxosModel {
 
     static final String DELETED = "";
@@ -31,14 +31,14 @@ final class PaxosModel {
     private static final int ALL_NODES = (1 << NODES.size()) - 1;
     private static final Key KEY = ModelAcceptors.KEY;
 
-    /// @param node of its proposer, which runs its commands one after the other
-    /// @param round of its ballot, if it prepares; 0 for a read that never does
-    /// @param written null for a read
+    /// @param node the node of the command's proposer, which runs its commands one at a time
+    /// @param round the round of the command's ballot if it prepares, or 0 for a read that never prepares
+    /// @param written the value to write, or null for a read
     record Order(int node, int round, @Nullable String written) {}
 
-    /// @param behind the commands that were answered when it began, as bits
-    /// @param ask null when it has ended
-    /// @param found its reply, as far as it is known
+    /// @param behind a bit set of the commands that were answered before this command began
+    /// @param ask the current request, or null when the command has ended
+    /// @param found the command's reply, as far as it is known
     record Run(int behind, PaxosMessage.@Nullable Ask ask, Round round, String found, boolean isAnswered) {}
 
     /// @param runs null for the commands that have not begun
@@ -237,7 +237,7 @@ final class PaxosModel {
                 restarts ? node : -1);
     }
 
-    /// Whether some order of the commands explains all replies, and respects which ones were answered first.
+    /// Returns whether some order of the commands explains all replies and respects their real-time order.
     boolean isLinearizable(State state) {
         return verdicts.computeIfAbsent(state.runs(), runs -> explains(runs, 0, DELETED));
     }

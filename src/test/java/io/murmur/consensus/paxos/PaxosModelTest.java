@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
 final class PaxosModelTest {
 
-    /// The fault of an acceptor multiplies the states by about ten, so the build has it in one scene only.
+    /// An acceptor fault multiplies the number of states by about ten, so by default only one scene has it.
     private static final boolean FAILS_ALWAYS = Boolean.getBoolean("murmur.faults");
 
     enum Scene {
@@ -44,7 +44,7 @@ final class PaxosModelTest {
         }
     }
 
-    /// The orders with each assignment of their rounds in which the rounds of one proposer grow.
+    /// Returns the commands with every assignment of rounds in which the rounds of each proposer increase.
     private static Stream<List<Order>> withAllRounds(List<Order> done, List<Order> all) {
         if (done.size() == all.size()) {
             return Stream.of(done);

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What commands cost in a Paxos group, and what the group does by itself.
+/// Tests how many rounds commands need in a Paxos group, and the group's background work.
 final class PaxosRoundsTest {
 
     private final PlayedGroup group = new PlayedGroup(Safeguards.ALL);

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.opentest4j.AssertionFailedError;
 
-/// For each safety rule of Paxos groups, a course of events that needs it.
+/// Runs, for each safety rule of Paxos groups, a scenario that fails without the rule.
 final class PaxosSafeguardsTest {
 
     private static final Reply ONE = text("1");
@@ -92,7 +92,7 @@ final class PaxosSafeguardsTest {
         group.loseHeld();
     }
 
-    /// The third replica misses so many writes that its repair asks for their values.
+    /// Sets enough keys without the third replica that its repair requests their values.
     private static List<String> setManyAt(PlayedGroup group, NodeId other) {
         List<String> keys = IntStream.range(0, 20).mapToObj(key -> "k" + key).toList();
         group.connect(A, other);
@@ -114,7 +114,7 @@ final class PaxosSafeguardsTest {
         group.pass(UPKEEP_MILLIS);
     }
 
-    /// Both commands have appended their letter to the 1, whatever the order.
+    /// Checks that both commands have appended their letter to the 1, in either order.
     private static void requireBothLetters(PlayedGroup group) {
         group.heal();
         group.pass(UPKEEP_MILLIS);

@@ -48,7 +48,7 @@ final class PlayedCaller implements CallerStep {
         };
     }
 
-    /// From now on all nodes keep sending it frames of other groups.
+    /// Makes all nodes keep sending this caller frames of other groups.
     void hearAll() {
         hearsAll = true;
     }

@@ -39,7 +39,7 @@ final class PlayedGroup {
     static final NodeId C = new NodeId(3);
     static final NodeId D = new NodeId(4);
     static final PaxosSettings SETTINGS = new PaxosSettings(100, 500, 50);
-    /// Enough for a repair or a purge.
+    /// Enough time for a repair or a purge.
     static final int UPKEEP_MILLIS = 4_000;
 
     static final int TICK_MILLIS = 10;
@@ -52,7 +52,7 @@ final class PlayedGroup {
     final Safeguards safeguards;
     final SplittableRandom random = new SplittableRandom(1);
     final List<PaxosMeter.Event> events = new ArrayList<>();
-    /// Every message so far.
+    /// All messages sent so far.
     final List<Sent> sent = new ArrayList<>();
 
     final Set<Key> reserved = new TreeSet<>();
@@ -116,7 +116,7 @@ final class PlayedGroup {
         return PaxosFormat.read(new BytesReader(out.toByteArray()));
     }
 
-    /// From now on these messages are held back. Those that were held and do not match arrive now.
+    /// Holds back the matching messages from here on. Delivers held messages that do not match.
     void hold(Predicate<Sent> which) {
         holds = which;
         network.addAll(held);
@@ -124,7 +124,7 @@ final class PlayedGroup {
         settle();
     }
 
-    /// Of the messages between replicas, only those between these nodes arrive.
+    /// Holds back all messages between replicas, except those between these nodes.
     void connect(NodeId... ids) {
         List<NodeId> side = List.of(ids);
         hold(one -> one.message() instanceof PaxosMessage && !(side.contains(one.from()) && side.contains(one.to())));
@@ -179,7 +179,7 @@ final class PlayedGroup {
 
     // Clients.
 
-    /// The first attempt of a command, from a client's node that has sent nothing else.
+    /// Returns the first attempt of a command, from a client's node that has sent nothing else.
     GroupMessage.Submit command(String... words) {
         var name = new GroupMessage.Name(new Caller(new NodeId(++clients), 1), 1, 1);
         GroupOperation operation = GroupOperation.of(false, List.of(), List.of(Request.of(words)));
@@ -197,7 +197,7 @@ final class PlayedGroup {
         return submit(proposer, command(words));
     }
 
-    /// Null if the command is not answered yet.
+    /// Returns the reply to a command, or null if there is none yet.
     @Nullable
     Reply replyTo(GroupMessage.Submit command) {
         return replies.get(command.name().caller());
@@ -215,7 +215,7 @@ final class PlayedGroup {
 
     // Moves.
 
-    /// Has a replica copied to a node.
+    /// Copies a replica to a node.
     void copyTo(NodeId joining) {
         follow(new Replicas(replicas.epoch() + 1, replicas.voters(), joining, null, false), replicas.voters());
         restart(joining);

@@ -35,7 +35,7 @@ final class PlayedNode implements PaxosStep {
     /// While this is set, nothing that the replica writes reaches its disk.
     boolean isSyncStuck;
 
-    /// How much time passes with each look at the running clock.
+    /// The time that passes with each reading of the running clock.
     long nanosPerLook;
 
     NavigableMap<Key, Row> rows = new TreeMap<>();
@@ -62,7 +62,7 @@ final class PlayedNode implements PaxosStep {
         return Objects.requireNonNull(replica);
     }
 
-    /// Starts a new process from what was synced.
+    /// Starts a new process from the synced log entries.
     void start(Replicas replicas) {
         log.subList(synced, log.size()).clear();
         isSyncStuck = false;

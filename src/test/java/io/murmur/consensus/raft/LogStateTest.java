@@ -20,7 +20,7 @@ class LogStateTest {
 
     private LogState state = suspended(Safeguards.ALL);
 
-    /// The log still has how it got over its first suspension.
+    /// The log still contains the records that ended the replica's first suspension.
     @Test
     void replayOfEarlierTimesEndsNoSuspension() {
         state.apply(new RaftRecord.Suspended(1));
@@ -49,7 +49,7 @@ class LogStateTest {
         assertEquals(45, state.entries().lastIndex());
     }
 
-    /// The rows were fetched, and the process ended before its log said so.
+    /// The rows were fetched, and the process ended before this was recorded in its log.
     @Test
     void replayLeavesNoOlderTermBehindTheRows() {
         replay(45, 2);

@@ -10,7 +10,8 @@ import io.murmur.machine.Safeguards;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// A log whose replica moves from x to y, message by message. No time passes, so nothing is sent again by a timer.
+/// Tests a Raft group whose replica moves from x to y, message by message. No time passes, so no timer resends
+/// anything.
 class RaftMoveTest {
 
     /// The replicas a, b and x, of which a leads, and y, to which the rows have been copied.
@@ -44,7 +45,8 @@ class RaftMoveTest {
         }
     }
 
-    /// scylladb #5252: while a replica moves, a write needs fewer copies than the lists before and after it do.
+    /// scylladb #5252: while a replica moves, a write needs fewer copies than the old and the new replica list each
+    /// require.
     @Test
     void scylla5252AWriteNeedsAMajorityOfBothLists() {
         assertFalse(isCommittedByOldMajority(Safeguards.ALL));
@@ -59,7 +61,7 @@ class RaftMoveTest {
         return move.isCommitted(index);
     }
 
-    /// The leader has missed the joint stage, so it takes itself and x for a majority.
+    /// The leader has missed the joint stage, so it considers itself and x a majority.
     @Test
     void leaderInAnEarlierEpochCommitsNothing() {
         assertFalse(isCommittedInEarlierEpoch(Safeguards.ALL));
@@ -100,7 +102,7 @@ class RaftMoveTest {
         assertTrue(move.isCommitted(index));
     }
 
-    /// Without a, the new list has no majority without y, and y holds more than the others.
+    /// With a down, the new list needs y for a majority, and y has a longer log than the others.
     @Test
     void joiningReplicaLeadsIfNobodyElseCanWin() {
         Move move = new Move(Safeguards.ALL);

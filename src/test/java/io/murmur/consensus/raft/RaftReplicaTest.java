@@ -54,7 +54,7 @@ class RaftReplicaTest {
         assertTrue(a.sent.isEmpty() && b.sent.isEmpty());
     }
 
-    /// An acknowledgement that comes twice is no proof that a later message has arrived.
+    /// A duplicate acknowledgement does not prove that a later message has arrived.
     @Test
     void tellsIdleFollowerWhatIsCommittedUntilItHasHeard() {
         a.lead(b, c);
@@ -85,7 +85,7 @@ class RaftReplicaTest {
         assertEquals(index, a.raft.commitIndex());
     }
 
-    /// An entry that only one disk has is lost with it.
+    /// An entry that is on only one disk is lost with that disk.
     @Test
     void followerAcknowledgesWhatIsOnItsDisk() {
         three(Safeguards.without(Safeguard.APPEND_IS_SYNCED));
@@ -123,14 +123,14 @@ class RaftReplicaTest {
         assertEquals(index, a.raft.commitIndex());
     }
 
-    /// The paper, figure 8: an entry that a majority holds may still be replaced while its term is over.
+    /// Figure 8 of the Raft paper: an entry of an earlier term may still be replaced although a majority holds it.
     @Test
     void commitsEarlierTermsWithItsOwn() {
         assertEquals(0, commitOfEarlierTermByCounting(Safeguards.ALL));
         assertTrue(commitOfEarlierTermByCounting(Safeguards.without(Safeguard.COMMIT_OWN_TERM)) > 0);
     }
 
-    /// How many entries are committed though another leader can still replace them.
+    /// Returns how many entries are committed although another leader can still replace them.
     private long commitOfEarlierTermByCounting(Safeguards safeguards) {
         three(safeguards);
         a.lead(b);
@@ -138,7 +138,7 @@ class RaftReplicaTest {
         long index = a.append("old");
         a.sync();
         a.restart();
-        // It leads again, and sends the old entry with its first new one, of which only the old one arrives.
+        // a becomes leader again, and sends the old entry and its first new entry. Only the old entry arrives.
         a.unreachable.add(c.node);
         a.raft.want(false, a);
         a.deliver(b);
@@ -164,7 +164,7 @@ class RaftReplicaTest {
         return Math.max(0, a.raft.commitIndex() - before);
     }
 
-    /// A late message with fewer entries than the log has by now.
+    /// A late message has fewer entries than the follower's log.
     @Test
     void keepsWhatLateMessageLacks() {
         assertEquals(3, lengthAfterLateMessage(Safeguards.ALL));
@@ -220,7 +220,7 @@ class RaftReplicaTest {
         assertEquals(1, votesOf(c));
     }
 
-    /// Both lose the leader in the same moment, and each passes its trial.
+    /// Both followers lose the leader at the same moment, and each wins its pre-vote.
     @Test
     void splitVoteIsDecidedWithoutWaiting() {
         a.lead(b, c);
@@ -278,7 +278,7 @@ class RaftReplicaTest {
         assertTrue(a.raft.isLeader());
     }
 
-    /// A node that was cut off hears of no leader, but the others do.
+    /// A node that was cut off does not hear from the leader, but the other nodes do.
     @Test
     void nodeThatWasCutOffDoesNotDeposeLeader() {
         a.lead(b, c);
@@ -291,7 +291,7 @@ class RaftReplicaTest {
         assertEquals(a.node, c.raft.leader());
     }
 
-    /// Its heartbeats come from another thread than its syncs.
+    /// The leader's heartbeats come from a different thread than its syncs.
     @Test
     void replacesLeaderWhoseDiskHangs() {
         a.lead(b, c);
@@ -333,7 +333,7 @@ class RaftReplicaTest {
         assertEquals(b.raft.lastIndex(), a.raft.lastIndex());
     }
 
-    /// The preferred replica was slow, and the leader has gone on appending. No command follows.
+    /// The preferred replica was slow, and the leader has continued to append. No command follows.
     @Test
     void electsALeaderAfterAHandoverThatCameTooLate() {
         b.lead(c);
@@ -353,7 +353,7 @@ class RaftReplicaTest {
         assertTrue(a.raft.lastIndex() > index);
     }
 
-    /// Otherwise a minority would never come to rest.
+    /// Otherwise a minority would never become idle.
     @Test
     void staysQuietAfterAPreVoteThatHasFailed() {
         a.raft.want(false, a);
@@ -418,8 +418,8 @@ class RaftReplicaTest {
         assertFalse(b.raft.needsSnapshot());
     }
 
-    /// Only its follower has the last entry, so it cannot lead again, and the follower still takes it for the
-    /// leader.
+    /// Only the follower has the last entry, so the restarted leader cannot lead again. The follower still
+    /// considers it the leader.
     @Test
     void leaderThatLostEntriesIsReplacedByItsFollower() {
         a.lead(b, c);
@@ -437,7 +437,7 @@ class RaftReplicaTest {
         assertTrue(b.raft.isReady());
     }
 
-    /// A refusal that is older than what the follower has acknowledged since.
+    /// The refusal is older than the follower's latest acknowledgement.
     @Test
     void lateRefusalDoesNotKeepFollowerBehind() {
         a.lead(b, c);
@@ -454,7 +454,7 @@ class RaftReplicaTest {
         assertEquals(index + 1, b.raft.lastIndex());
     }
 
-    /// It has campaigned in vain, and needs entries that the leader has forgotten.
+    /// The replica has lost an election, and needs entries that the leader has compacted.
     @Test
     void replicaInLaterTermIsLedAgain() {
         a.lead(b);
@@ -476,7 +476,8 @@ class RaftReplicaTest {
         assertThrows(InvariantViolation.class, () -> a.append("x"));
     }
 
-    /// All disks were put back to older states: nobody may lead before an operator says that there are no others.
+    /// All disks were restored to older states. No replica may lead until an operator declares that no other disks
+    /// exist.
     @Test
     void newestOfWhatIsLeftLeads() {
         a.lead(b, c);
@@ -510,7 +511,8 @@ class RaftReplicaTest {
         assertEquals(a.raft.lastIndex(), a.raft.commitIndex());
     }
 
-    /// Their rows lack what only the log of the leader has, and they have given up their own logs for them.
+    /// The snapshots of the followers lack entries that only the leader's log has, and have replaced the followers'
+    /// own logs.
     @ParameterizedTest(name = "restarted: {0}")
     @ValueSource(booleans = {false, true})
     void replicasFilledInRecoveryDoNotElectEachOther(boolean restarts) {
@@ -546,7 +548,7 @@ class RaftReplicaTest {
         return b.raft.isLeader();
     }
 
-    /// A replica has voted and waits for its disk, when one of its clients wants a leader.
+    /// A replica has voted and is waiting for its disk when one of its clients needs a leader.
     @Test
     void tellsVoteThoughSomebodyWantsLeaderMeanwhile() {
         a.lead(b, c);

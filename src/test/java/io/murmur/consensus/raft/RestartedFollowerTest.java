@@ -10,7 +10,7 @@ import io.murmur.machine.Safeguards;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// A replica starts again in a group that is idle.
+/// Tests a replica that restarts in an idle group.
 final class RestartedFollowerTest {
 
     private List<TestReplica> group = TestReplica.ofOneLog(3, Safeguards.ALL);

@@ -38,7 +38,7 @@ final class TestReplica implements RaftStep {
         this.raft = start(true);
     }
 
-    /// Replicas of one log.
+    /// Creates the replicas of one Raft group.
     static List<TestReplica> ofOneLog(int count, Safeguards safeguards) {
         List<NodeId> members = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -57,7 +57,7 @@ final class TestReplica implements RaftStep {
         return new RaftReplica(node, Replicas.first(members), state, settings, new SplittableRandom(node.bits()));
     }
 
-    /// Ends and starts again with what was synced.
+    /// Crashes and restarts with the synced records.
     void restart() {
         unsynced.clear();
         sent.clear();
@@ -78,7 +78,7 @@ final class TestReplica implements RaftStep {
         raft = start(false);
     }
 
-    /// Starts with a disk that was put back to an older state, or lacks something.
+    /// Restarts with a disk that was restored to an older state or has lost data.
     void restartSuspended() {
         synced.add(new RaftRecord.Suspended(1));
         restart();
@@ -101,7 +101,7 @@ final class TestReplica implements RaftStep {
         return index;
     }
 
-    /// Lets what was sent to `to` arrive, in order.
+    /// Delivers the messages that were sent to `to`, in order.
     void deliver(TestReplica to) {
         for (Sent one : List.copyOf(sent)) {
             if (one.to().equals(to.node)) {
@@ -111,7 +111,7 @@ final class TestReplica implements RaftStep {
         }
     }
 
-    /// Messages and syncs between some replicas until nothing more happens.
+    /// Delivers messages and syncs among these replicas until they are idle.
     static void settle(TestReplica... some) {
         boolean isBusy = true;
         while (isBusy) {

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/// How a [Transcript] writes nodes, entries, messages and records. A node is one letter. `2@1=x` is the entry with
+/// Formats nodes, entries, messages and records for a [Transcript]. A node is one letter. `2@1=x` is the entry with
 /// index 2, term 1 and payload x.
 final class TranscriptText {
 

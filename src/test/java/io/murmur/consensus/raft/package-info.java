@@ -1,4 +1,4 @@
-/// Schedules of a replicated log, one test for each.
+/// Tests of the Raft log. Each test runs one schedule of messages and syncs.
 @NullMarked
 package io.murmur.consensus.raft;
 

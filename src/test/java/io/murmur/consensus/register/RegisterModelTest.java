@@ -21,9 +21,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Visits every state that two proposers and three acceptors can reach with the real classes. A request that was sent
-/// arrives at any time, any number of times or never, and so does its answer or not. A proposer may crash at any time,
-/// and begins again with the first round and another value.
+/// Visits every state that two proposers and three acceptors can reach with the real classes. A request arrives at
+/// any time, any number of times or never, and its reply may be lost. A proposer may crash at any time, and then
+/// restarts with the first round and another value.
 @Execution(ExecutionMode.CONCURRENT)
 class RegisterModelTest {
 

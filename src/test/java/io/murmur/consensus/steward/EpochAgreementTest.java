@@ -28,7 +28,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Stewards decide each epoch once, also after one of them has lost its disk, and go on after a recovery.
+/// Tests that stewards decide each epoch once, even after one of them has lost its disk, and that they continue after
+/// a recovery.
 class EpochAgreementTest {
 
     private static final int NODES = 4;
@@ -52,14 +53,14 @@ class EpochAgreementTest {
         private final EpochAgreement agreement;
         private boolean hearsOfRecovery = true;
 
-        /// @param incarnation 1 unless it has lost its disk
+        /// @param incarnation 1 unless the node has lost its disk
         Node(int place, long incarnation, Safeguards safeguards) {
             this.place = place;
             var self = new Introduction("n" + place, idOf(place), incarnation, place + 1);
             this.agreement = new EpochAgreement(self, FIRST, Promise.none(1), new SplittableRandom(place), safeguards);
         }
 
-        /// Proposes an epoch, and delivers all that follows among some nodes.
+        /// Proposes an epoch, and delivers all resulting messages among the given nodes.
         void propose(Integer... among) {
             connected = Set.of(among);
             var viewpoint = new Viewpoint(_ -> true, recovery::isVacant, Map.of(), 0);
@@ -185,7 +186,7 @@ class EpochAgreementTest {
         millis += 2_000;
         steward.agreement.tick(steward);
         assertTrue(steward.agreement.needsEpoch(recovery));
-        // Its first ballot is outdone by the one that it has accepted.
+        // The steward's first ballot is lower than the one that it has accepted.
         steward.propose(0, 2);
         steward.propose(0, 2);
         assertEquals(2, steward.epoch());
@@ -193,7 +194,7 @@ class EpochAgreementTest {
         assertFalse(steward.agreement.needsEpoch(recovery));
     }
 
-    /// The request of the proposer overtakes the heartbeat that tells of the recovery.
+    /// The proposer's request overtakes the heartbeat that announces the recovery.
     @Test
     void restoredStewardsSpeakAgainEvenIfTheyHearOfTheRecoveryLate() {
         TreeMap<NodeId, Long> named = new TreeMap<>();

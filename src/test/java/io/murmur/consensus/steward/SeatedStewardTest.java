@@ -21,7 +21,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/// A blank data directory that takes the seat of a lost one after the epoch of a recovery was decided.
+/// Tests a blank data directory that replaces a lost one after the epoch of a recovery was decided.
 final class SeatedStewardTest {
 
     private static final NodeId LEFT = new NodeId(1);
@@ -30,7 +30,7 @@ final class SeatedStewardTest {
     private static final long INCARNATION = 20;
     private static final ClusterId CLUSTER = new ClusterId(1, 2);
 
-    /// Else two such stewards of three would wait for each other for ever.
+    /// Otherwise two such stewards out of three would wait for each other forever.
     @Test
     void answersWhenItBecomesASteward() {
         assertEquals(1, answers(List.of(LEFT), INCARNATION));
@@ -46,7 +46,7 @@ final class SeatedStewardTest {
         assertEquals(0, answers(List.of(LEFT), INCARNATION + 1));
     }
 
-    /// How often the node answers a request in the next epoch, in which all three are stewards.
+    /// Returns how often the node replies to a request in the next epoch, in which all three nodes are stewards.
     private static int answers(List<NodeId> stewardsBefore, long seatedIncarnation) {
         FormedCluster recovered = FormedCluster.first(
                         CLUSTER,

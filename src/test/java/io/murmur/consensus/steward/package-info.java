@@ -1,4 +1,4 @@
-/// Tests of what stewards send and store.
+/// Tests of the messages and the stored state of stewards.
 @NullMarked
 package io.murmur.consensus.steward;
 
