@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The size of each message stands for its name.
+/// The tests identify each message by its size.
 final class ArrivalsTest {
 
     private final Arrivals arrivals = new Arrivals();

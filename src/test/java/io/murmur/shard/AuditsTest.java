@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Three nodes with real rows, which are compared.
+/// Tests the comparison of replicas on three nodes with real rows.
 @Execution(ExecutionMode.CONCURRENT)
 final class AuditsTest {
 

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A second protocol for the shard, which shows that it needs no more than [GroupProtocol]. A group of one replica
-/// counts the commands that it gets, and replies with their number when that is on the disk.
+/// A second protocol for the shard, which shows that the shard depends only on [GroupProtocol]. A group with one
+/// replica counts the commands that it receives, and replies with the count once it is on disk.
 final class CountingProtocol implements GroupProtocol {
 
     private final GroupId group;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/// Nodes 0 and 2 are cut from each other, and node 1 reaches both.
+/// Nodes 0 and 2 cannot reach each other, and node 1 reaches both.
 class DetoursTest {
     private static final List<NodeId> IDS = List.of(new NodeId(0), new NodeId(1), new NodeId(2));
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Three nodes whose disks fill up, or return other bytes than were written.
+/// Tests three nodes whose disks fill up or return corrupt data.
 @Execution(ExecutionMode.CONCURRENT)
 final class DiskWatchTest {
 
@@ -53,7 +53,7 @@ final class DiskWatchTest {
         }
     }
 
-    /// The first node has all rows, and makes a majority with one other.
+    /// Checks that the first node has all rows and forms a majority with one other node.
     private void assertFirstIsWhole(int steps) {
         List<ComparedReplicas> found;
         do {
@@ -176,7 +176,7 @@ final class DiskWatchTest {
         RowScrub scrub = shards.watchDisk(0);
         shards.await(0, _ -> scrub.rows() > 3 * STEPS);
         assertEquals(0, scrub.flaws());
-        // Again and again, since a running compaction may replace the files.
+        // Corrupt the tables repeatedly, because a running compaction may replace the files.
         shards.await(0, _ -> {
             if (scrub.flaws() == 0) {
                 assertDoesNotThrow(() -> CorruptRows.changeEveryTable(shards.folderOf(0)));
@@ -227,7 +227,7 @@ final class DiskWatchTest {
         assertFalse(Files.exists(aside(0)) || Files.exists(aside(1)));
     }
 
-    /// The others remember answers to the commands of its earlier process, which had the same numbers.
+    /// The other nodes remember replies to the commands of the node's earlier process, which used the same numbers.
     @Test
     void servesItsOwnClientsAfterItsDiskWasLost() throws IOException {
         shards.kill(0);

@@ -25,7 +25,7 @@ final class GroupPlanTest {
                 List.of(Namespace.raft("jobs", 1, true), Namespace.raft("spread", 1, false)));
 
         assertEquals(List.of(0, 6, 8, 9, 10, 11), numbersIn(new GroupPlan(namespaces, map)));
-        // After a change of its protocol a namespace has a new range, and the same home.
+        // After a protocol change, a namespace has a new range and the same home partition.
         assertEquals(
                 List.of(0, 8, 9, 10, 11, 14),
                 numbersIn(new GroupPlan(namespaces.withGroupRanges(List.of(0, 3, 2)), map)));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// One Raft group is idle, with entries that a node cannot settle, while another one fills the node's log.
+/// One Raft group is idle and has entries that a node cannot checkpoint, while another group fills the node's log.
 final class IdleGroupTest {
 
     private static final int BUSY = 0;
@@ -38,8 +38,8 @@ final class IdleGroupTest {
         assertEquals(List.of(), shards.failures);
     }
 
-    /// Leaves entries in the log of the first node of which it does not know whether they are committed. The idle
-    /// group has no majority afterwards, so the node cannot ask.
+    /// Leaves entries in the first node's log without that node knowing whether they are committed. The idle group
+    /// has no majority afterwards, so the node cannot find out.
     private void strandEntries() {
         shards.follow(IDLE, new Replicas(2, List.of(shards.nodeAt(2), shards.nodeAt(0)), null, null, false));
         shards.restartAll(3_600_000);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Replicas that come and go, with real logs and rows. At first the nodes 0 and 1 have the group.
+/// Tests adding and removing replicas, with real logs and rows. Initially the nodes 0 and 1 have the group.
 final class MovedReplicaTest {
 
     private static final int PARTITION = 0;
@@ -68,7 +68,7 @@ final class MovedReplicaTest {
         assertEquals(Reply.number(1), ask("DEL", "deleted"));
     }
 
-    /// Leaves the group to the node that is copying it, so that answers come from its rows.
+    /// Hands the group to the node that is copying it, so that replies come from that node's rows.
     private void assertThirdNodeHasAllChanges() {
         stage(2, shards.nodeAt(2), shards.nodeAt(1), true);
         settle(2, 0);
@@ -91,7 +91,7 @@ final class MovedReplicaTest {
         change();
 
         stage(2, shards.nodeAt(2), null, false);
-        // Its log still has records of the first replica.
+        // The node's log still has records of its earlier replica.
         shards.restartAll(shards.checkpointMillis);
         awaitCaughtUp(2);
         assertThirdNodeHasAllChanges();

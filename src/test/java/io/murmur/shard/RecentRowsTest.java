@@ -148,7 +148,7 @@ final class RecentRowsTest {
         assertEquals(1, rows.afterInMemory(new WantedRows(null, 5)).size());
     }
 
-    /// Pages begin behind a key, and only the last one is empty.
+    /// Each page begins after a key, and only the last page is empty.
     @Test
     void listsChangesOverStoredRows() throws IOException {
         List<Key> keys =
@@ -157,7 +157,7 @@ final class RecentRowsTest {
         rows.remove(KEY);
         settle();
         assertNull(rows.find(KEY));
-        // A whole page of stored rows is deleted since.
+        // Delete a whole page of stored rows.
         keys.subList(0, 10).forEach(rows::remove);
         List<Key> listed = new ArrayList<>();
         List<KeyedRow> page = rows.after(new WantedRows(null, 5));

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What operators are shown of three nodes with real rows.
+/// Tests the statistics that operators see, on three nodes with real rows.
 final class ShardStatisticsTest {
 
     @AutoClose
@@ -20,8 +20,8 @@ final class ShardStatisticsTest {
         shards = new ThreeShards(folder);
     }
 
-    /// Commands go on until a node shows something. They go to all groups, since one that nobody uses has no
-    /// leader from whom to fetch rows.
+    /// Sends commands until `isShown` is true. The commands go to all groups, because an unused group has no leader
+    /// to fetch rows from.
     private void await(BooleanSupplier isShown) {
         for (int i = 0; i < 100_000 && !isShown.getAsBoolean(); i++) {
             shards.ask(0, i % ThreeShards.PARTITIONS, 1, "GET", "k").join();
@@ -51,7 +51,7 @@ final class ShardStatisticsTest {
         assertEquals(0, shards.statistics(1).fetching());
     }
 
-    /// A blank disk is no replica until it has all rows.
+    /// A node with a blank disk does not count as a replica until it has all rows.
     @Test
     void showsThatRowsAreFetched() throws IOException {
         shards.ask(0, 0, 1, "SET", "key", "v").join();

@@ -48,7 +48,7 @@ final class ShardTest {
         }
     }
 
-    /// The third node reaches both, and so helps neither to depose the other.
+    /// The third node reaches both other nodes, so it helps neither of them to depose the other.
     @Test
     void servesNodeThatIsCutFromTheLeaderAlone() {
         try (ThreeShards shards = new ThreeShards(folder)) {
@@ -60,7 +60,7 @@ final class ShardTest {
         }
     }
 
-    /// Long enough for several segments of the log, so that some are released.
+    /// The test writes enough for several log segments, so that some are released.
     @Test
     void keepsWhatItHasAnsweredWhenAllNodesAreKilled() {
         try (ThreeShards shards = new ThreeShards(folder)) {
@@ -80,14 +80,14 @@ final class ShardTest {
         }
     }
 
-    /// A term may stand in the log alone when a node ends. It must not be forgotten with the segment it is in.
+    /// A term may be recorded only in the log when a node stops. It must not be lost when its segment is released.
     @Test
     void keepsTermsOfIdlePartitions() throws IOException {
         try (ThreeShards shards = new ThreeShards(folder)) {
             shards.restartAll(60_000);
             shards.ask(0, 3, 1, "SET", "idle", "v").join();
             shards.restartAll(50);
-            // Enough for the log to begin anew.
+            // Write enough for the log to release its old segments.
             count(shards, 0, 2_000);
             for (int node = 0; node < 3; node++) {
                 shards.kill(node);
@@ -118,10 +118,10 @@ final class ShardTest {
                 shards.ask(0, 0, 1, "SET", "new" + i, "changed" + i).join();
             }
             shards.kill(0);
-            // Without the third node nobody could answer.
+            // This write needs the third node for a majority.
             assertEquals(Replies.OK, shards.ask(1, 0, 1, "SET", "last", "v").join());
             shards.start(0);
-            // The first one lacks the last change, so the third one leads.
+            // The first node lacks the last change, so the third node becomes the leader.
             shards.kill(1);
             for (int i = 0; i < 100; i++) {
                 Reply expected = i == 1 || i == 2 ? Replies.NULL : Reply.bulk("v" + i);
@@ -137,7 +137,7 @@ final class ShardTest {
         }
     }
 
-    /// All nodes were restored from backups, and an operator has said that there is nothing else.
+    /// All nodes were restored from backups, and an operator has declared that no other data exists.
     @Test
     void goesOnWithWhatIsLeft() {
         try (ThreeShards shards = new ThreeShards(folder)) {

@@ -16,11 +16,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
-/// Transactions on three shards, one after the other, and what the shards must hold after some of them. Each step
-/// counts itself and replaces a value. As a program it is the process whose disk is recorded or made to fail.
+/// A sequence of transactions on three shards, and the checks of what the shards must hold afterwards. Each step
+/// increments a counter and replaces a value. Run as a program, this class is the process whose disk is recorded or
+/// made to fail.
 public final class ShardWorkload {
 
-    /// Enough for segments of the log to be used again, and for RocksDB to write and merge tables.
+    /// Enough steps for log segments to be reused, and for RocksDB to write and merge tables.
     public static final int STEPS = 600;
     /// Before this step the program prints a line, and waits for the end of its input.
     public static final int PAUSE_STEP = 100;
@@ -30,7 +31,8 @@ public final class ShardWorkload {
 
     private ShardWorkload() {}
 
-    /// Takes the folder, the number of replicas, and a file that gets one byte for each acknowledged step.
+    /// Runs the steps. The arguments are the directory, the number of replicas, and a file that gets one byte for
+    /// each acknowledged step.
     public static void main(String[] arguments) throws IOException {
         ThreeShards shards = new ThreeShards(Path.of(arguments[0]), Integer.parseInt(arguments[1]));
         try (OutputStream acknowledged = Files.newOutputStream(Path.of(arguments[2]))) {
@@ -82,7 +84,7 @@ public final class ShardWorkload {
         return Base64.getEncoder().encodeToString(bytes);
     }
 
-    /// Starts shards on what is left in `folder`. They must hold all acknowledged steps, and take further ones.
+    /// Starts shards on the data in `folder`. They must hold all acknowledged steps and accept further steps.
     public static void assertRecovers(Path folder, int replicas, int acknowledged) {
         try (ThreeShards shards = new ThreeShards(folder, replicas)) {
             int steps = assertHolds(shards, 0, acknowledged);
@@ -91,7 +93,7 @@ public final class ShardWorkload {
         }
     }
 
-    /// Returns how many steps the shards hold: one may have been under way.
+    /// Checks the shards and returns how many steps they hold. One step may have been in flight.
     static int assertHolds(ThreeShards shards, int place, int acknowledged) {
         int steps = 0;
         for (int partition = 0; partition < ThreeShards.PARTITIONS; partition++) {

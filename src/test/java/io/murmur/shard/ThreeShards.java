@@ -128,19 +128,19 @@ final class ThreeShards implements AutoCloseable {
     private final List<Node> nodes = new ArrayList<>();
     private final AtomicLong numbers = new AtomicLong();
     private final AtomicLong skippedNanos = new AtomicLong();
-    /// For the next starts.
+    /// The checkpoint interval for later starts.
     int checkpointMillis = 50;
-    /// For the next starts: another one than before means that something was lost.
+    /// The incarnation for later starts. A changed value means that data was lost.
     long incarnation = 1;
-    /// For the next starts: whether blank disks are new.
+    /// Whether later starts treat a blank disk as new, and not as lost.
     boolean isWhole = true;
-    /// For the next starts.
+    /// The safeguards for later starts.
     Safeguards safeguards = Safeguards.ALL;
 
-    /// For the next starts: the protocols of a shard, given Raft.
+    /// Creates the protocols of a shard from its Raft protocol, for later starts.
     BiFunction<ShardView, GroupProtocol, List<GroupProtocol>> protocols = (_, raft) -> List.of(raft);
 
-    /// For the next starts.
+    /// The size of the write buffer for later starts.
     long bufferBytes = 1 << 19;
     /// Runs on the thread of a shard, as a part of each sync.
     volatile Consumer<NodeId> whileSyncing = _ -> {};
@@ -158,7 +158,7 @@ final class ThreeShards implements AutoCloseable {
         this(folder, 3);
     }
 
-    /// @param replicas of each group
+    /// @param replicas the number of replicas of each group
     ThreeShards(Path folder, int replicas) {
         this.folder = folder;
         for (int i = 1; i <= 3; i++) {
@@ -255,7 +255,7 @@ final class ThreeShards implements AutoCloseable {
         }
     }
 
-    /// Has a running node scrub its rows and heed [#setRoom].
+    /// Makes a running node scrub its rows and react to [#setRoom].
     RowScrub watchDisk(int place) {
         Node node = nodes.get(place);
         on(
@@ -265,7 +265,7 @@ final class ThreeShards implements AutoCloseable {
         return node.scrub;
     }
 
-    /// From now on these two nodes do not hear each other.
+    /// Cuts the network between these two nodes.
     void cut(int place, int other) {
         cut = List.of(nodeAt(place), nodeAt(other));
     }
@@ -288,7 +288,7 @@ final class ThreeShards implements AutoCloseable {
         on(node, () -> action.accept(Objects.requireNonNull(node.shard)));
     }
 
-    /// Waits until something holds for the shard of a node.
+    /// Waits until a condition holds for the shard of a node.
     void await(int place, Predicate<Shard> condition) {
         Node node = nodes.get(place);
         CompletableFuture<Boolean> reached = new CompletableFuture<>();
@@ -308,7 +308,7 @@ final class ThreeShards implements AutoCloseable {
         }
     }
 
-    /// Compares the rows of a group, and has no time to wait for the end.
+    /// Compares the rows of a group, with a timeout that is too short to finish.
     ComparedReplicas compareBriefly(int place, int partition, long ticket) {
         CompletableFuture<List<ComparedReplicas>> found = new CompletableFuture<>();
         Node node = nodes.get(place);
@@ -323,7 +323,7 @@ final class ThreeShards implements AutoCloseable {
         return folder.resolve("node" + place);
     }
 
-    /// What the rows of a node say of a group while the node is not running.
+    /// Returns the checkpoint of a group from the rows of a stopped node.
     Checkpoint stored(int place, int partition) throws IOException {
         try (StoredRows rows = new RocksRows(folderOf(place).resolve("rows"), 1 << 20, 1 << 19)) {
             return checkpointIn(rows, partition);
@@ -334,12 +334,12 @@ final class ThreeShards implements AutoCloseable {
         return Checkpoint.readFrom(new BytesReader(Objects.requireNonNull(rows.state(new GroupId(partition)))));
     }
 
-    /// Changes a row in RocksDB behind the back of a replica, as a defect would.
+    /// Changes a row in RocksDB without the replica's knowledge, as a bug would.
     ///
-    /// @param changed null to delete it
+    /// @param changed the new row, or null to delete the row
     void spoil(int place, int partition, Key key, @Nullable Row changed) throws IOException {
         kill(place);
-        // The row may be only in the log so far. Then the node runs until a checkpoint, for longer each time.
+        // The row may still be only in the log. In that case, run the node until a checkpoint, longer each time.
         for (long millis = 4L * checkpointMillis; !changeRow(place, partition, key, changed); millis *= 2) {
             assertTrue(millis < TIMEOUT_MILLIS, "the node has not written the row");
             start(place);
@@ -404,14 +404,14 @@ final class ThreeShards implements AutoCloseable {
         return nodes.get(place).commits;
     }
 
-    /// How many segments the log of a node has.
+    /// Returns the number of segments in the log of a node.
     long segments(int place) throws IOException {
         try (Stream<Path> files = Files.list(folderOf(place).resolve("log"))) {
             return files.filter(file -> file.toString().endsWith(".log")).count();
         }
     }
 
-    /// Takes the disk of a node that is not running.
+    /// Deletes the files of a stopped node.
     void loseDisk(int place) throws IOException {
         try (Stream<Path> files = Files.walk(folderOf(place))) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -424,7 +424,7 @@ final class ThreeShards implements AutoCloseable {
         return nodes.get(place).id;
     }
 
-    /// Kills all nodes, and starts them with another time between two settlements.
+    /// Kills all nodes, and restarts them with another checkpoint interval.
     void restartAll(int millis) {
         checkpointMillis = millis;
         for (int i = 0; i < nodes.size(); i++) {
@@ -466,7 +466,7 @@ final class ThreeShards implements AutoCloseable {
         node.waiting.clear();
     }
 
-    /// Tells all nodes that nobody else has data.
+    /// Declares to all nodes that no other node has data.
     void recover() {
         TreeSet<NodeId> all = new TreeSet<>();
         nodes.forEach(node -> all.add(node.id));
@@ -512,7 +512,7 @@ final class ThreeShards implements AutoCloseable {
         }
     }
 
-    /// No scripts and no subscribers.
+    /// A context without scripts or subscribers.
     private static final class Plain implements ShardContext {
         @Override
         public Engine.Extension extension() {
