@@ -134,8 +134,8 @@ final class InboxTest {
         assertEquals(List.of(1), received);
     }
 
-    /// An actor may find the inbox empty just when another thread adds a command and takes the actor for awake.
-    /// The wake-up call must not be lost then. Four threads add commands, and the actor works only when called.
+    /// An actor may find the inbox empty just when another thread adds a command and considers the actor awake. The
+    /// wake-up call must not be lost then. Four threads add commands, and the actor works only when it is woken.
     @Test
     void losesNoCommandBetweenThreads() throws InterruptedException {
         assertNoCommandIsLost(inbox -> inbox.drain(64, received::add));

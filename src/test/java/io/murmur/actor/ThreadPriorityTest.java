@@ -15,8 +15,8 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(OS.LINUX)
 class ThreadPriorityTest {
 
-    /// The nice value of the calling thread: the 19th field of `stat` in `/proc`. The first two fields are a
-    /// number and a name in parentheses.
+    /// Returns the nice value of the calling thread, which is the 19th field of `stat` in `/proc`. The first two
+    /// fields are a number and a name in parentheses.
     private static int nice() throws IOException {
         String stat = Files.readString(Path.of("/proc/thread-self/stat"));
         return Integer.parseInt(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[16]);

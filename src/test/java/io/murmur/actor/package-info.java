@@ -1,4 +1,4 @@
-/// Tests of what the actors share. They run without actors.
+/// Tests of the classes that the actors share. The tests run without actors.
 @NullMarked
 package io.murmur.actor;
 

@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What waits for the coordinators, and in which order.
+/// Tests the inboxes of the coordinators, and the order in which they are processed.
 final class CoordinatorsTest {
 
     private static final NodeId OTHER = new NodeId(2);
@@ -37,7 +37,7 @@ final class CoordinatorsTest {
         return new CoordinatorInput.Replied(OTHER, new ReplicaReply.Held(1, object), new ServiceTime(0, 0, 0));
     }
 
-    /// Else more and more operations would be under way, each with the objects it has read.
+    /// Otherwise more and more operations would be in flight, each holding the objects that it has read.
     @Test
     void takesRepliesInBeforeItBeginsAnything() {
         coordinators.submit(new ClientOperation.Count(0), 1_000, (_, _) -> {});

@@ -1,4 +1,4 @@
-/// Tests of what waits for the coordinators.
+/// Tests of the coordinators' inboxes.
 @NullMarked
 package io.murmur.actor.coordinator;
 

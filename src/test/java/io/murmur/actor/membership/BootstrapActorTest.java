@@ -62,8 +62,8 @@ class BootstrapActorTest {
         });
     }
 
-    /// Waits until all three nodes are members of the same cluster and have published that. No answer may have
-    /// been sent before it was durable.
+    /// Waits until all three nodes are members of the same cluster and have published this. Checks that no reply
+    /// was sent before it was durable.
     private FormedCluster awaitOneCluster() {
         awaitPhases(BootstrapPhase.Member.class, BootstrapPhase.Member.class);
         FormedCluster formed = assertInstanceOf(
@@ -104,7 +104,7 @@ class BootstrapActorTest {
         }
     }
 
-    /// The phases that three nodes reach while answers of one phase are lost.
+    /// The phases that three nodes reach while the replies of one phase are lost.
     record Stage(
             Class<? extends BootstrapPhase> lost,
             Class<? extends BootstrapPhase> proposer,

@@ -19,7 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/// One node that is being bootstrapped: its folder, and its actor while it runs.
+/// One node that is being bootstrapped: its directory, and its actor while it runs.
 final class BootstrapNode {
 
     private static final BootstrapLimits LIMITS = new BootstrapLimits(50, 400);
@@ -65,7 +65,7 @@ final class BootstrapNode {
         };
     }
 
-    /// Runs on the actor's thread. An answer must be on the disk before it is sent.
+    /// Sends a message, and checks that a reply is on disk first. Runs on the actor's thread.
     private void send(String address, Message message) {
         if (message instanceof BootstrapMessage.Answer answer && !answer.phase().equals(phase())) {
             undurableAnswers.add(name + " said " + answer.phase() + ", its file says " + phase());
@@ -95,7 +95,7 @@ final class BootstrapNode {
         return node;
     }
 
-    /// The phase that is stored on the disk.
+    /// Returns the phase that is stored on disk.
     BootstrapPhase phase() {
         return record().phase();
     }
@@ -112,7 +112,7 @@ final class BootstrapNode {
         return statuses;
     }
 
-    /// Descriptions of answers that were sent before they were durable.
+    /// Returns descriptions of the replies that were sent before they were durable.
     List<String> undurableAnswers() {
         return undurableAnswers;
     }

@@ -130,9 +130,9 @@ final class ReaderActorTest {
         }
     }
 
-    /// The replies to two reads of [#KEY] that wait in the inbox together.
+    /// Returns the replies to two reads of [#KEY] that wait in the inbox together.
     ///
-    /// @param stepMillis how far the clock advances with each reading of it
+    /// @param stepMillis how far the clock advances with each reading
     private List<Arrival> readTwice(int checksBehind, int stepMillis) throws Exception {
         NodeClock clock =
                 () -> new Now(nanos.getAndAdd(Duration.ofMillis(stepMillis).toNanos()), 0);
