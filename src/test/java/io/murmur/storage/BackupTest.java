@@ -88,7 +88,7 @@ class BackupTest {
         assertTrue(before.keySet().containsAll(copied.headMap("backup").keySet()));
     }
 
-    /// Else a restored copy would lose data without being asked.
+    /// Otherwise a restored copy would accept data loss without the operator's consent.
     @Test
     void leavesOutALossThatWasAcceptedForTheOriginal() throws Exception {
         Files.createFile(data.resolve(AcceptLossFile.NAME));
@@ -96,7 +96,7 @@ class BackupTest {
         assertFalse(AcceptLossFile.isIn(backup));
     }
 
-    /// A disk that is mounted as the data directory has this folder, which only root may read.
+    /// A disk that is mounted as the data directory has the directory `lost+found`, which only root may read.
     @Test
     void leavesOutWhatBelongsToTheFileSystem() throws Exception {
         Path own = Files.createDirectory(data.resolve("lost+found"));
@@ -164,7 +164,8 @@ class BackupTest {
         assertTrue(refusal(Backup.verify(backup)).contains("no manifest"));
     }
 
-    /// What `kill -9` leaves: some of the files, and the manifest that was written first.
+    /// Imitates a copy that was interrupted by `kill -9`. It has the manifest, which is written first, and some of
+    /// the files.
     private void cutOff(int files) throws IOException {
         whole(Backup.copy(data, backup));
         new DurableFile(backup.resolve(Backup.MANIFEST)).write(Manifest.begun());
@@ -198,7 +199,7 @@ class BackupTest {
         whole(Backup.copy(data, backup));
     }
 
-    /// A tool that copies a backup to its place may be cut off, too.
+    /// A tool that copies a backup into place may also be interrupted.
     @Test
     void refusesABackupThatWasNotCopiedWhole() throws Exception {
         whole(Backup.copy(data, backup));

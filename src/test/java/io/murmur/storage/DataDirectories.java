@@ -63,7 +63,7 @@ public final class DataDirectories {
         return NumberedEvent.keyOf(id, number);
     }
 
-    /// Copies a folder. The copy is what a power cut leaves if everything written had reached the disk.
+    /// Copies a directory. The copy is what a power cut leaves if all writes have reached the disk.
     public static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.toList()) {

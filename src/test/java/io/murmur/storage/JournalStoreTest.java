@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What Pekko Persistence expects of a journal and a snapshot store, on real files.
+/// Tests the journal and the snapshot store on real files, against the expectations of Pekko Persistence.
 class JournalStoreTest {
 
     private static final Bounds ALL = new Bounds(0, Long.MAX_VALUE, Long.MIN_VALUE, Long.MAX_VALUE);

@@ -10,7 +10,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The number of lanes is fixed at the first start, and holds whatever is configured afterwards.
+/// Tests that the number of lanes is fixed at the first start, regardless of later configuration.
 class LayoutFileTest {
 
     private final DataDirectories dataDirectories = new DataDirectories();
@@ -33,7 +33,7 @@ class LayoutFileTest {
         assertTrue(warning.startsWith("murmur.storage.lanes is 8, but the data directory " + folder), warning);
     }
 
-    /// The way to another number that the warning names.
+    /// Follows the advice in the warning for changing the number of lanes.
     @Test
     void takesAnotherNumberWhenItIsFilledAnew() throws Exception {
         ask(4);

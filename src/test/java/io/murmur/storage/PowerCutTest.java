@@ -20,12 +20,12 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What real RocksDB files hold after a power cut: every acknowledged write, and a prefix of the others. Damage
-/// in the middle of the log must be noticed.
+/// Tests that real RocksDB files hold every acknowledged write after a power cut, and a prefix of the other writes.
+/// Damage in the middle of the log must be noticed.
 ///
-/// The test notes the length of the log at each acknowledgement. A simulated power cut keeps that much of the
-/// log. What was written after it is kept, truncated or overwritten at random.
-/// [io.murmur.storage.faults.RecordedPowerCutTest] shows that the log is synced up to there.
+/// The test notes the length of the log at each acknowledgement. A simulated power cut keeps the log up to that
+/// length. Later bytes are kept, truncated or overwritten at random. [io.murmur.storage.faults.RecordedPowerCutTest]
+/// shows that the log is synced up to that length.
 class PowerCutTest {
 
     private static final int WRITES = 120;

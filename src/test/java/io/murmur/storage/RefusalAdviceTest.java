@@ -21,8 +21,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Whenever a data directory is refused, the sentence names a way out. This test reads the sentence, and goes each of
-/// the ways that it names. The one that needs other nodes, `murmur recover`, is tried by `RecoverIT`.
+/// Tests that every error that refuses a data directory names a remedy. The test reads the message and tries each
+/// remedy that it names. `RecoverIT` tests `murmur recover`, which needs other nodes.
 @Execution(ExecutionMode.CONCURRENT)
 class RefusalAdviceTest {
 
@@ -36,7 +36,7 @@ class RefusalAdviceTest {
     private Path data;
     private Path backup;
 
-    /// What can happen to a data directory.
+    /// The problems that a data directory can have.
     enum Trouble {
         IS_A_BACKUP,
         IS_A_PART_OF_A_BACKUP,
@@ -51,7 +51,7 @@ class RefusalAdviceTest {
         LAYOUT_DAMAGED
     }
 
-    /// The ways out, each with the words that advise it.
+    /// The remedies, each with the words that recommend it.
     enum Way {
         ACCEPT_LOSS("Start the node with --accept-loss"),
         MOVE_DATABASE_AWAY("To repair it, move its directory db away"),
@@ -163,7 +163,7 @@ class RefusalAdviceTest {
         Files.write(file, bytes);
     }
 
-    /// Why a start is refused; null if it is not.
+    /// Returns the reason why a start is refused, or null if it succeeds.
     private @Nullable String refusal(Path tried, boolean acceptLoss) throws IOException {
         return switch (dataDirectories.open(tried, acceptLoss)) {
             case Opening.Refused(_, var sentence) -> sentence;

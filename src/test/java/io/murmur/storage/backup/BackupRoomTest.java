@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What an operator is told when the disk for backups is too small.
+/// Tests the error messages for a backup disk that is too small.
 class BackupRoomTest {
 
     private static final long MEBI = 1 << 20;

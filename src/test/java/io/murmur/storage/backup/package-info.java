@@ -1,4 +1,4 @@
-/// Tests of what backups consist of.
+/// Tests of the building blocks of backups.
 @NullMarked
 package io.murmur.storage.backup;
 

@@ -14,7 +14,7 @@ class LastingTroubleTest {
     /// A monotonic clock may be negative.
     private long nanos = -TimeUnit.MINUTES.toNanos(30);
 
-    /// What is told while the same is noted twice a second.
+    /// Notes the same state twice a second, and returns the resulting reports.
     private List<News> told(boolean isThere, long seconds) {
         List<News> told = new ArrayList<>();
         for (long look = 0; look < 2 * seconds; look++) {

@@ -153,8 +153,8 @@ class CorruptDataDirectoryTest {
         assertTrue(failure.toString().length() > 40, failure.toString());
     }
 
-    /// The record became corrupt before its block was written. So the checksum of the block fits, but not that
-    /// of the record.
+    /// The record became corrupt before its block was written. The block's checksum therefore matches, but the
+    /// record's does not.
     @Test
     void refusesToReplayACorruptRecord() throws Exception {
         try (Database database = Database.open(data.resolve("db"), DataDirectories.SMALL)) {

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 
-/// A process that opens a data directory and carries out commands. [#close] kills it.
+/// A process that opens a data directory and executes commands. [#close] kills it.
 final class DataDirectoryProcess implements AutoCloseable {
 
     private final Process process;

@@ -19,9 +19,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// The program that [DataDirectoryProcess] runs. It opens the data directory in the given folder and reads
-/// commands from its input, one on each line. It answers each with one line. A failed write does not end it, so
-/// that tests can check what follows.
+/// The program that [DataDirectoryProcess] runs. It opens the given data directory and reads commands from its input,
+/// one on each line. It replies to each command with one line. A failed write does not end the program, so that tests
+/// can check what follows.
 final class DataDirectoryProgram {
 
     private final DataDirectory dataDirectory;
@@ -67,7 +67,7 @@ final class DataDirectoryProgram {
         }
     }
 
-    /// Writes `count` events at once. Answers how many were acknowledged, and why others were not.
+    /// Writes `count` events at once. Returns how many were acknowledged, and why the others were not.
     private String write(int count, int padding) {
         List<CompletableFuture<Void>> answers = new ArrayList<>();
         for (int i = 0; i < count; i++) {

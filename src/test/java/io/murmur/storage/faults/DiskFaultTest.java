@@ -26,8 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// What a data directory does when its disk fails. It acknowledges only what is durable, and writes nothing
-/// more. The next start must find every acknowledged write.
+/// Tests a data directory whose disk fails. It must acknowledge only durable writes, and then stop writing. The next
+/// start must find every acknowledged write.
 @Execution(ExecutionMode.CONCURRENT)
 class DiskFaultTest {
 

@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Map;
 
-/// Makes the disk fail for one process, when a test wants it to.
+/// Injects disk faults into one process, under the control of a test.
 public final class DiskFaults {
 
     private final Path library;
     private final Path control;
 
-    /// @param folder for the library and its control file
+    /// @param folder the directory for the library and its control file
     public DiskFaults(Path folder) throws IOException, InterruptedException {
         this.library = Interposer.compile(folder, "diskfault");
         this.control = folder.resolve("control");

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 
-/// The file operations of one process, as `diskrecord.c` has recorded them, and what a power cut after any of
-/// them leaves.
+/// The file operations of one process, as recorded by `diskrecord.c`. Computes the files that a power cut after any
+/// operation leaves.
 ///
-/// A power cut keeps everything that was synced. Of the other writes it keeps any, in whole or in part and in
-/// any order, but a file grows in order. Of the changes of names (new files, renames, deletions) it keeps a
-/// prefix, since file systems with a journal keep their order. The prefix includes every change that a sync of
-/// its folder covers, or for a new file a sync of the file itself.
+/// A power cut keeps everything that was synced. It keeps any subset of the other writes, in whole or in part, except
+/// that a file grows in order. It keeps a prefix of the name changes (new files, renames, deletions), because
+/// journaling file systems preserve their order. The prefix includes every change that is covered by a sync of its
+/// directory or, for a new file, by a sync of the file itself.
 final class DiskRecord {
 
     enum Kind {
@@ -49,7 +49,7 @@ final class DiskRecord {
             return kind;
         }
 
-        /// The inode of the file or folder.
+        /// Returns the inode of the file or directory.
         long inode() {
             return inode;
         }
@@ -69,11 +69,11 @@ final class DiskRecord {
         }
     }
 
-    /// How much is lost of what was not synced.
+    /// How much of the unsynced data is lost.
     enum Loss {
         ALL,
         SOME,
-        /// As `SOME`, but where a file is written over, any of the sectors arrive, each whole or not at all.
+        /// Like `SOME`, but an overwrite keeps any subset of its sectors, each whole or not at all.
         SECTORS
     }
 
@@ -133,7 +133,7 @@ final class DiskRecord {
                 .count();
     }
 
-    /// Writes to `to` what a power cut after the first `end` entries leaves of the folder `from`.
+    /// Writes to `to` the state of the directory `from` after a power cut that follows the first `end` entries.
     void cut(int end, Path from, Path to, Loss loss, Random random) throws IOException {
         Names names = new Names();
         Map<Long, Integer> numbers = new TreeMap<>();

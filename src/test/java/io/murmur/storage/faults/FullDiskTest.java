@@ -31,8 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A full file system. Reads go on, and each write is refused as a whole. Writes succeed again once there is
-/// room, without a restart. The test mounts a small file system in memory, which only root can do.
+/// Tests a full file system. Reads continue, and each write is refused as a whole. Writes succeed again once space is
+/// free, without a restart. The test mounts a small file system in memory, which only root can do.
 class FullDiskTest {
 
     private static final long MIB = 1L << 20;

@@ -10,8 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Compiles a C library that stands between a process and its disk. A test is skipped where that is not
-/// possible.
+/// Compiles a C library that intercepts the file operations of a process. Skips the test where this is not possible.
 final class Interposer {
 
     private Interposer() {}

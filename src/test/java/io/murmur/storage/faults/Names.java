@@ -27,7 +27,7 @@ final class Names {
         changes.add(change);
     }
 
-    /// Notes that a sync of the file or folder `path` has ended, which began at `begun`.
+    /// Records the end of a sync of the file or directory `path` that began at `begun`.
     void synced(int file, int begun, String path) {
         for (int number = 0; number < changes.size(); number++) {
             Change change = changes.get(number);

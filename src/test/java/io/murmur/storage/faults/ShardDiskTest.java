@@ -25,8 +25,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Power cuts and failing disks under a process with whole shards: log, rows, settling, and segments that are used
-/// again. With one replica no other disk can hide a loss; three lose their power at the same moment.
+/// Tests power cuts and disk failures in a process with complete shards, including the log, rows, checkpoints and
+/// reused segments. With one replica, no other disk can hide a loss. With three replicas, all lose power at the same
+/// moment.
 ///
 /// `-Dmurmur.cuts` sets the number of power cuts, and `-Dmurmur.cuts.seed` the seed.
 @Execution(ExecutionMode.CONCURRENT)
@@ -61,7 +62,7 @@ final class ShardDiskTest {
         return process;
     }
 
-    /// Returns what the process says until it ends.
+    /// Returns the output of the process up to its exit.
     private static String finish(Process process, int exitCode) throws Exception {
         process.getOutputStream().close();
         assertTrue(process.waitFor(2, TimeUnit.MINUTES), "the process does not end");
@@ -103,7 +104,7 @@ final class ShardDiskTest {
             assertDoesNotThrow(
                     () -> ShardWorkload.assertRecovers(cut, replicas, acknowledged), "cut behind entry " + end);
         }
-        // The check can fail: here a step counts as acknowledged that was not begun.
+        // Show that the check can fail, by counting a step as acknowledged that never began.
         Path early = cut(record, answers.getFirst(), random);
         assertThrows(AssertionError.class, () -> ShardWorkload.assertRecovers(early, replicas, 2));
     }
@@ -125,7 +126,7 @@ final class ShardDiskTest {
         return cut;
     }
 
-    /// 5 is an error of the device, 28 a disk that is full without warning.
+    /// Error 5 is an I/O error of the device. Error 28 is a disk that fills up without warning.
     @ParameterizedTest
     @CsvSource({"log, sync_fail=5", "log, write_fail=28", "rows, sync_fail=5", "rows, write_fail=28"})
     void endsWhenDiskFailsAndKeepsAcknowledgedSteps(String part, String fault) throws Exception {

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 
-/// The steps of one seed. They are carried out on a real data directory and on the model it is compared with.
+/// The steps of one seed. They are executed on a real data directory and on the model that it is compared with.
 final class Workload {
 
     private static final List<String> JOURNALS = List.of("a", "b", "c");
@@ -45,8 +45,8 @@ final class Workload {
 
         record DeleteSnapshots(String journal, long to) implements Step {}
 
-        /// Whether the step reads before it writes. A step that is submitted after it may then be carried out
-        /// first.
+        /// Returns whether the step reads before it writes. If so, a step that is submitted later may be
+        /// executed first.
         default boolean looksFirst() {
             return this instanceof DeleteEvents || this instanceof DeleteSnapshots;
         }
@@ -113,9 +113,9 @@ final class Workload {
                 dataDirectory, JOURNALS, keys, key -> dataDirectory.objects().object(NumberedEvent.PARTITION, key));
     }
 
-    /// Carries out one step.
+    /// Executes one step.
     ///
-    /// @param synced false to acknowledge it without a sync
+    /// @param synced false to acknowledge the step without a sync
     static CompletableFuture<Void> carryOut(Step step, DataDirectory dataDirectory, boolean synced) {
         return switch (step) {
             case Step.Append append -> {

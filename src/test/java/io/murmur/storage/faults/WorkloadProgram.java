@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
-/// Carries out a [Workload] in a process of its own. The arguments are the folder, the file for
-/// acknowledgements, the seed, the number of steps, and whether writes are synced. The program writes a line to
-/// the file for each acknowledged step, in order.
+/// Executes a [Workload] in a separate process. The arguments are the directory, the file for acknowledgements, the
+/// seed, the number of steps, and whether writes are synced. The program writes a line to the file for each
+/// acknowledged step, in order.
 final class WorkloadProgram {
 
-    /// Small, so that logs are reused and tables are written all the time.
+    /// Small sizes, so that logs are reused and tables are written all the time.
     static final StorageSettings TINY = new StorageSettings(16 << 20, 256 << 10, 1 << 20, 0, 1024);
 
-    /// How many steps are submitted at once, so that one commit carries several.
+    /// The number of steps that are submitted at once, so that one commit contains several steps.
     static final int AT_ONCE = 3;
 
     private WorkloadProgram() {}

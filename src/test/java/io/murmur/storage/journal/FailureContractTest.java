@@ -25,9 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import scala.jdk.javaapi.CollectionConverters;
 
-/// What Pekko Persistence requires of a plug-in that cannot carry out a request: each request gets a failure of
-/// its own. Otherwise a persistent actor might wait for ever, or take an event for durable. Here the data
-/// directory is closed.
+/// Tests what Pekko Persistence requires of a plug-in that cannot execute a request: each request gets its own
+/// failure. Otherwise a persistent actor might wait forever, or consider an event durable. Here the data directory is
+/// closed.
 class FailureContractTest {
 
     private static final SnapshotMetadata TAKEN = new SnapshotMetadata("a", 10, 1);

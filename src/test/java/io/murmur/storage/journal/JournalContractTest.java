@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import scala.jdk.javaapi.CollectionConverters;
 
-/// What Pekko Persistence requires of a journal, tested with the messages that persistent actors send to it.
+/// Tests the journal against the contract of Pekko Persistence, with the messages that persistent actors send.
 class JournalContractTest {
 
     private static final int INSTANCE = 5;

@@ -69,7 +69,7 @@ final class PersistentSystem implements AutoCloseable {
         return new TestKit(system);
     }
 
-    /// Starts a typed actor; [#typedProbe] creates a probe for its answers.
+    /// Starts a typed actor. [#typedProbe] creates a probe for its replies.
     <T> org.apache.pekko.actor.typed.ActorRef<T> spawn(String name, Behavior<T> behavior) {
         return Adapter.spawn(system, behavior, name);
     }

@@ -21,8 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import scala.Option;
 
-/// What Pekko Persistence requires of a snapshot store, tested with the messages that persistent actors send to
-/// it.
+/// Tests the snapshot store against the contract of Pekko Persistence, with the messages that persistent actors send.
 class SnapshotContractTest {
 
     private static final SnapshotSelectionCriteria LATEST = SnapshotSelectionCriteria.latest();

@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// What the committer guarantees. Tests make its writer wait, fail, or have no room.
+/// Tests the committer's guarantees, with a writer that blocks, fails or runs out of disk space.
 class CommitterTest {
 
     private static final int PATIENCE_SECONDS = 60;

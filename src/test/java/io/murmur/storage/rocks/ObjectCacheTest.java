@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/// The cache may forget a row, but never shows another value than the database.
+/// The cache may forget a row, but never returns a value that differs from the database.
 final class ObjectCacheTest {
 
     private static final byte[] OLD = {1};
