@@ -18,10 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A log that lacks something which was on the disk does not open. It names the place and changes nothing.
+/// Tests that a log that has lost synced data refuses to open. The error names the position, and the files stay
+/// unchanged.
 ///
-/// The log has 13 records of three sectors, five in a segment: segments 1 and 2 are full, 3 has three records, and 4
-/// is ready.
+/// The log has 13 records of three sectors each, five in a segment. Segments 1 and 2 are full, segment 3 has three
+/// records, and segment 4 is ready for use.
 class LogDamageTest {
 
     private static final int RECORDS = 13;
@@ -125,7 +126,7 @@ class LogDamageTest {
         assertRefused(SegmentList.NAME, 0, "the list lacks 000000000005.log, which has records");
     }
 
-    /// The last record is the hard one: nothing behind it says that it was synced.
+    /// The last record is the hard case, because no later record shows that it was synced.
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void refusesLastRecordWithAFlippedBit(int sector) throws IOException {
@@ -146,12 +147,12 @@ class LogDamageTest {
         files.disk.put(segment(3), bytes);
     }
 
-    /// Where a record of a segment begins, counted from 0.
+    /// Returns the position of a record in its segment. Records are counted from 0.
     private static int position(int record) {
         return (record + 1) * PAGE_BYTES;
     }
 
-    /// A disk that loses a write shows what was there before.
+    /// A disk that loses a write returns the earlier content.
     @Test
     void refusesRecordWhoseOldBytesCameBack() throws IOException {
         blank(segment(3), position(1));
@@ -165,7 +166,7 @@ class LogDamageTest {
         assertEquals(1, files.replayed.size());
     }
 
-    /// Here no other record is left that tells.
+    /// Here no later record is left to reveal the loss.
     @Test
     void refusesToEndBeforeWhatTheCallerKnows() throws IOException {
         blank(segment(3), position(2));
@@ -182,7 +183,7 @@ class LogDamageTest {
         files.disk.put(name, bytes);
     }
 
-    /// After any history, one changed byte anywhere is either noticed or of no consequence.
+    /// After any history, one changed byte anywhere is either detected or harmless.
     @Test
     void neverTakesAFlippedBitForTheEnd() throws IOException {
         int refused = 0;

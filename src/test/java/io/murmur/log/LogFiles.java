@@ -6,7 +6,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Opens logs with segments of 6 pages, and notes what they replay and tell. Missing segments are made at once.
+/// Opens logs with segments of 6 pages, and records what they replay and report. Missing segments are created
+/// immediately.
 final class LogFiles implements Log.Listener {
 
     static final int SECTORS = 6 * Sector.PAGE;

@@ -10,9 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Whatever happens to power, process and disk, a log keeps what it called synced ([LogRun]).
+/// Tests that a log keeps every record that it reported as synced, despite power cuts, crashes and disk failures. See
+/// [LogRun].
 ///
-/// `-Dmurmur.log.seeds` sets the number of seeds, `-Dmurmur.log.seed` runs a single one.
+/// `-Dmurmur.log.seeds` sets the number of seeds, and `-Dmurmur.log.seed` runs a single seed.
 class LogLawsTest {
 
     private static final int SEEDS = Integer.getInteger("murmur.log.seeds", 500);

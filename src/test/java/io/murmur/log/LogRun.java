@@ -8,10 +8,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
-/// Random use of a log through many starts, power cuts, kills and failures of the disk, all drawn from one seed.
+/// Uses a log at random through many starts, power cuts, kills and disk failures, all drawn from one seed.
 ///
-/// Judged at each start: every record is there that was called synced and was not released; what is there is what was
-/// written, in order and without a gap; and nothing that was missing at an earlier start has come back.
+/// Each start checks these guarantees:
+///
+/// - Every record that was reported as synced and was not released is present.
+/// - The records are the ones that were written, in order and without a gap.
+/// - No record that was missing at an earlier start has come back.
 final class LogRun implements Log.Listener {
 
     private static final int STARTS = 8;
@@ -21,7 +24,7 @@ final class LogRun implements Log.Listener {
     private final Random random;
     private final Safeguards safeguards;
     private final List<Runnable> tasks = new ArrayList<>();
-    /// What was written, with record 1 first. After a start what was lost is not among them.
+    /// The records that were written, starting with record 1. Each start removes the lost records from this list.
     private final List<byte[]> written = new ArrayList<>();
     private long promised;
     private long released = 1;
@@ -32,7 +35,7 @@ final class LogRun implements Log.Listener {
         this.safeguards = safeguards;
     }
 
-    /// Returns what went wrong, or nothing.
+    /// Returns the violated guarantee, or an empty string if there is none.
     String violation() {
         String violation = "";
         for (int start = 0; start < STARTS && violation.isEmpty(); start++) {
@@ -46,7 +49,7 @@ final class LogRun implements Log.Listener {
         return violation.isEmpty() ? start() : violation;
     }
 
-    /// Opens the log without faults, and judges it.
+    /// Opens the log without faults, and checks its records.
     String start() {
         disk.heal();
         try {
@@ -83,7 +86,7 @@ final class LogRun implements Log.Listener {
             case 0, 1, 2, 3 -> append(log);
             case 4, 5 -> sync(log);
             case 6 -> {
-                // At times all tasks wait for long, as on a slow disk.
+                // Sometimes all tasks are delayed for a long time, as on a slow disk.
                 List<Runnable> due = List.copyOf(tasks);
                 tasks.clear();
                 due.forEach(Runnable::run);
@@ -96,7 +99,7 @@ final class LogRun implements Log.Listener {
     }
 
     private void append(Log log) throws IOException {
-        // Few lengths, so that new records often end where lost ones did.
+        // Use few different lengths, so that new records often end where lost records ended.
         byte[] record =
                 new byte[random.nextInt(10) == 0 ? random.nextInt(log.recordBytesMax() + 1) : 1000 * random.nextInt(8)];
         Arrays.fill(record, (byte) random.nextInt());
@@ -122,7 +125,7 @@ final class LogRun implements Log.Listener {
         }
     }
 
-    /// A caller that does not give up must not be told that anything is on the disk.
+    /// A caller that retries after a failure must not be told that anything is on disk.
     private static void tryAgain(Log log) throws IOException {
         log.sync();
     }

@@ -131,7 +131,7 @@ class LogTest {
         }
     }
 
-    /// The real file system, with segments made by another thread.
+    /// Uses the real file system, with segments created by another thread.
     @Test
     void keepsRecordsInAFolder(@TempDir Path folder) throws IOException {
         Random random = new Random(1);

@@ -11,13 +11,13 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A folder in memory whose power can be cut: what was not synced is then lost, sector by sector.
+/// A directory in memory whose power can be cut. Unsynced data is then lost, sector by sector.
 ///
-/// As with a real kernel, what was written can be read at once, also by the next process if only the process ended;
-/// and after a failed sync the kernel takes the bytes for written.
+/// As with a real kernel, written data can be read immediately, also by the next process if only the process ended.
+/// After a failed sync, the kernel considers the bytes written.
 public final class TornDisk implements LogDisk {
 
-    /// The power fails inside a call.
+    /// Thrown when the power fails during a call.
     public static final class PowerCut extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
@@ -35,20 +35,20 @@ public final class TornDisk implements LogDisk {
     }
 
     private SortedMap<String, Inode> names = new TreeMap<>();
-    /// The names after each change since they were synced, with what is durable first.
+    /// The file names after each change since the last sync of the directory. The first entry is the durable state.
     private final List<SortedMap<String, Inode>> history = new ArrayList<>(List.of(names));
     private int callsUntilCut = Integer.MAX_VALUE;
     private int callsUntilFailure = Integer.MAX_VALUE;
     private long capacity = Long.MAX_VALUE;
-    /// Writes that end within a page, for which a kernel may have to read it first.
+    /// The number of writes that end within a page. For such a write, a kernel may have to read the page first.
     int partialPages;
 
-    /// The power fails in the call after so many others.
+    /// Cuts the power during the call that follows the next `calls` calls.
     public void cutAfter(int calls) {
         callsUntilCut = calls;
     }
 
-    /// The first write or sync after so many calls fails.
+    /// Fails the first write or sync after the next `calls` calls.
     void failAfter(int calls) {
         callsUntilFailure = calls;
     }
@@ -57,7 +57,7 @@ public final class TornDisk implements LogDisk {
         capacity = bytes;
     }
 
-    /// Ends all faults, and loses what a power cut would lose: a random part of what was not synced.
+    /// Ends all faults, and drops a random part of the unsynced data, as a power cut would.
     public void cut(Random random) {
         names = new TreeMap<>(history.get(random.nextInt(history.size())));
         int chance = random.nextInt(5);
@@ -84,7 +84,7 @@ public final class TornDisk implements LogDisk {
         callsUntilFailure = Integer.MAX_VALUE;
     }
 
-    /// Another disk with what is durable on this one.
+    /// Returns a new disk with the durable content of this disk.
     public TornDisk copy() {
         TornDisk copy = new TornDisk();
         history.getFirst().forEach((name, file) -> copy.put(name, file.durable));
@@ -99,7 +99,7 @@ public final class TornDisk implements LogDisk {
         return inode(name).durable.clone();
     }
 
-    /// Puts a file on the disk past the log.
+    /// Puts a file on the disk, bypassing the log.
     void put(String name, byte[] bytes) {
         Inode file = new Inode();
         file.bytes = bytes.clone();
@@ -201,7 +201,7 @@ public final class TornDisk implements LogDisk {
         @Override
         public void write(ByteBuffer from, long at) throws IOException {
             partialPages += at > 0 && (at + from.remaining()) % (Sector.PAGE * Sector.BYTES) != 0 ? 1 : 0;
-            // The kernel copies whole pages, so what a failed write leaves is whole sectors, too.
+            // The kernel copies whole pages, so a failed write also leaves whole sectors.
             int length = fails() ? from.remaining() / 2 / Sector.BYTES * Sector.BYTES : from.remaining();
             int end = (int) at + length;
             long used = names.values().stream()
