@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Which frames a node accepts, and which reason it gives for dropping others.
+/// Tests which frames a node accepts, and the reasons that it gives for dropping other frames.
 class FrameDecoderTest {
 
     private static final FramedMessage SMALL =
@@ -112,8 +112,8 @@ class FrameDecoderTest {
         assertEquals(DropReason.UNKNOWN_REQUIRED, refusal(required));
     }
 
-    /// A write begins at the replica of the node that coordinates it. No version sends these messages to another node,
-    /// so whoever does is refused.
+    /// A write begins at the replica of its coordinating node. No version sends these messages to another node, so
+    /// the decoder refuses them.
     @ParameterizedTest
     @ValueSource(strings = {"mint-write", "minted", "repeated"})
     void refusesToCreateEventsForOtherNodes(String name) throws IOException {

@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// How batches of messages are encoded into frames.
+/// Tests how batches of messages are encoded into frames.
 class FrameEncoderTest {
 
     private static final PeerMessage.Serial SERIAL = new PeerMessage.Serial(7, 1);
