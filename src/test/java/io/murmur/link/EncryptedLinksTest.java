@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Frames between nodes of which some encrypt their links.
+/// Tests frames between nodes, some of which encrypt their links.
 final class EncryptedLinksTest {
 
     private static final String HOST = "127.0.0.1";

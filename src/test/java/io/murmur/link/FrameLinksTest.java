@@ -146,7 +146,7 @@ final class FrameLinksTest {
         assertFalse(here.send("there", frame(4)), "it may be somebody else");
     }
 
-    /// The name of a restarted pod may lead nowhere for a while, or to where the pod was before.
+    /// The host name of a restarted pod may not resolve for a while, or may resolve to the pod's old address.
     @ParameterizedTest
     @ValueSource(strings = {"nowhere.invalid", "127.0.0.99"})
     void findsANodeAtTheAddressThatItHasSaid(String stale) throws Exception {
@@ -155,7 +155,7 @@ final class FrameLinksTest {
         assertTaken(frame(0));
     }
 
-    /// Another node may have that address by now, and would take the frames for good.
+    /// Another node may have that address in the meantime, and would otherwise receive the frames forever.
     @Test
     void leavesAnAddressThatTheNameDoesNotLeadTo() throws Exception {
         FrameLinks.Rules rules = new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null);
@@ -266,7 +266,7 @@ final class FrameLinksTest {
         assertTaken(frame(3));
     }
 
-    /// Whether the connection was closed or reset.
+    /// Returns whether the connection was closed or reset.
     private static boolean isClosed(Socket stranger) {
         try {
             return stranger.getInputStream().read() < 0;

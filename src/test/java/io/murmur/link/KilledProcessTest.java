@@ -12,8 +12,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/// Whether others learn at once that a process was killed. The kernel closes what it had in no useful order, so its
-/// port may still accept connections when those to others are closed already.
+/// Tests that other nodes learn immediately that a process was killed. The kernel closes the sockets of the process
+/// in no particular order, so its port may still accept connections after its existing connections are closed.
 final class KilledProcessTest {
 
     private static final int TIMES = 5;
@@ -28,7 +28,7 @@ final class KilledProcessTest {
             FrameLinks links =
                     FrameLinks.listen("127.0.0.1", 0, new FrameLinks.Rules(() -> 10, 1 << 20, null), () -> _ -> {});
             System.out.println(links.port());
-            // Its parent keeps this open until it ends.
+            // The parent process keeps standard input open until it exits.
             var _ = System.in.read();
         }
     }
