@@ -126,7 +126,7 @@ public final class Users {
         try {
             return User.of(name, text);
         } catch (MalformedBytes unknown) {
-            LOG.error("The user {} may do nothing on this node: {}", name, unknown.getMessage());
+            LOG.error("The user {} has no permissions on this node: {}", name, unknown.getMessage());
             return User.blank(name);
         }
     }
@@ -178,7 +178,7 @@ public final class Users {
             return CompletableFuture.supplyAsync(work, worker);
         } catch (RejectedExecutionException full) {
             return CompletableFuture.failedFuture(new RejectedExecutionException(
-                    "too many passwords wait to be checked; not executed, try again a little later", full));
+                    "too many password checks are pending; not executed, try again a little later", full));
         }
     }
 
@@ -227,7 +227,7 @@ public final class Users {
             long millis = Math.max(clock.millis(), earlier == null ? 0 : earlier.millis() + 1);
             UserTable after = before.with(name, new UserRecord(text, millis, self));
             if (text != null && after.encoded().length > UserTable.BYTES_MAX) {
-                throw new IOException("all users together take more than " + UserTable.BYTES_MAX / 1024
+                throw new IOException("the definitions of all users together exceed " + UserTable.BYTES_MAX / 1024
                         + " KiB: use fewer or shorter rules, or put users into the configuration");
             }
             store.write(after);

@@ -46,7 +46,7 @@ public final class DueScheduler extends AbstractScheduler implements Closeable {
 
     /// Throws the exception that Pekko expects from a scheduler that was closed.
     private static void refuse() {
-        String sentence = "the timers have ended with their actor system";
+        String sentence = "the timers have stopped because their actor system has terminated";
         throw new IllegalStateException(sentence, new SchedulerException(sentence));
     }
 

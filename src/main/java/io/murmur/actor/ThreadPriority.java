@@ -32,7 +32,7 @@ public final class ThreadPriority {
             return;
         }
         if (Native.LOWER_PRIORITY.getAsInt() != 0) {
-            LOG.warn("Work in the background runs with the priority of all others: setpriority(2) is refused");
+            LOG.warn("Background work runs at normal priority, because setpriority(2) failed");
         }
     }
 

@@ -52,7 +52,7 @@ public record TokenFormat(int number, String name, String source) {
     }
 
     private MalformedBytes damaged() {
-        return new MalformedBytes(name + " is damaged: give back what " + source + " returned, unchanged");
+        return new MalformedBytes(name + " is damaged: pass exactly what " + source + " returned, unchanged");
     }
 
     private static int checksum(byte[] bytes, int length) {

@@ -12,9 +12,9 @@ public final class DamagedLog extends IOException {
 
     DamagedLog(String file, long position, String fault) {
         super("the log is damaged: " + file + ", byte " + position + ": " + fault
-                + ". Nothing was changed. If files of the log were moved or replaced, put them back. Otherwise"
-                + " this node has lost data that it had confirmed: it must get everything from the others, as"
-                + " with an empty disk");
+                + ". Nothing was changed. If files of the log were moved or replaced, restore them."
+ + " Otherwise this node has lost data that it had acknowledged, and must fetch all"
+ + " data from the other nodes, as with an empty disk");
         this.file = file;
         this.position = position;
     }

@@ -221,7 +221,7 @@ public final class Log implements AutoCloseable {
     ///
     /// @param record at most the number of the last synced record plus 1
     public void release(long record) {
-        Invariant.check(record <= synced + 1, "only what is on the disk can be released");
+        Invariant.check(record <= synced + 1, "only synced records can be released");
         boolean isReleased = false;
         Segment oldest = segments.removeFirst();
         while (!segments.isEmpty() && segments.getFirst().firstRecord() <= record) {

@@ -9,6 +9,6 @@ public final class LogFull extends IOException {
     private static final long serialVersionUID = 1L;
 
     LogFull() {
-        super("the log has no room for this record: nothing of it was written");
+        super("the log has no space for this record; nothing was written");
     }
 }

@@ -93,7 +93,7 @@ final class LogOpener {
         Segment first = supply.take();
         if (first == null) {
             IOException shortage = supply.shortage();
-            throw shortage == null ? new IOException("the log got no segment") : shortage;
+            throw shortage == null ? new IOException("no segment could be created for the log") : shortage;
         }
         first.begin(1);
         return first;

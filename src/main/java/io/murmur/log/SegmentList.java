@@ -66,7 +66,7 @@ final class SegmentList {
         // segments.
         @Nullable SegmentList only = even == null ? odd : even;
         if (!isEmpty || (only != null && only.content.last() >= only.content.first())) {
-            throw new DamagedLog(disk.pathOf(NAME), even == null ? 0 : SLOT_BYTES, "a part of the list is gone");
+            throw new DamagedLog(disk.pathOf(NAME), even == null ? 0 : SLOT_BYTES, "a part of the segment list is missing");
         }
         Content blank = new Content(log, 1, 1, 0);
         SegmentList fresh = new SegmentList(file, blank, 0);

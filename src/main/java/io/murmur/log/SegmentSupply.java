@@ -137,7 +137,7 @@ final class SegmentSupply {
             return true;
         }
         if (old == null && !settings.hasRoomFor().test(settings.segmentBytes())) {
-            shortage = new IOException("the disk has too little room for another segment of the log");
+            shortage = new IOException("the disk has too little free space for another segment of the log");
             return false;
         }
         if (old != null) {

@@ -118,7 +118,7 @@ final class LeaderlessModel implements ReplicationModel {
     public ClientOperations operations(@Nullable ClientOperations others) {
         if (others != null) {
             throw new IllegalArgumentException(
-                    "the coordinators pass no operation on, so this model must be the first");
+                    "the coordinators do not forward operations, so this model must be the first");
         }
         return path.coordinators();
     }

@@ -96,8 +96,8 @@ public final class Broker {
                 + by * topics.stream().mapToLong(Topic::weight).sum();
         if (bytes > settings.subscriptionBytesMax()) {
             throw new RejectedExecutionException(
-                    "this node has no room for more subscriptions (murmur.redis.pubsub.subscription-bytes-max); not"
-                            + " executed");
+                    "this node has reached its memory limit for subscriptions"
+ + " (murmur.redis.pubsub.subscription-bytes-max); not executed");
         }
         subscriptionBytes = bytes;
         statistics.subscriptions().add((long) by * topics.size());
@@ -120,7 +120,7 @@ public final class Broker {
                 || (!here.isEmpty()
                         && fanOuts.values().stream().anyMatch(fanOut -> fanOut.backlogBytes() > BACKLOG_BYTES_SOFT))) {
             throw new RejectedExecutionException(
-                    "too many messages are on their way to subscribers; not executed, try again a little later");
+                    "too many messages to subscribers are in flight; not executed, try again a little later");
         }
         statistics.published().increment();
         deliver(here, channel, payload);

@@ -56,7 +56,7 @@ sealed interface Update {
             case PUBLISHED -> new Published(readTopic(in), Value.ofOwned(in.bytes()));
             case EVENTS_SET -> new EventsSet(EventSetting.decode(in.bytes()));
             case RELAYED -> new Relayed(Value.ofOwned(in.bytes()));
-            default -> throw new MalformedBytes("no update of a broker has the number " + tag);
+            default -> throw new MalformedBytes("unknown type of broker update: " + tag);
         };
         in.expectEnd();
         return update;
@@ -76,7 +76,7 @@ sealed interface Update {
             case 0 -> Topic.Kind.CHANNEL;
             case 1 -> Topic.Kind.PATTERN;
             case 2 -> Topic.Kind.SHARD_CHANNEL;
-            default -> throw new MalformedBytes("a topic is of no known kind");
+            default -> throw new MalformedBytes("a topic has an unknown kind");
         };
         return new Topic(kind, Value.ofOwned(in.bytes()));
     }

@@ -12,8 +12,8 @@ public final class Replies {
     public static final Reply EMPTY = new Reply.Listing(List.of());
     public static final Reply ZERO = new Reply.Whole(0);
     public static final Reply DATABASES_OFF = Reply.error(
-            "DB index is out of range: this cluster has only database 0 until its operator switches the others on"
-            + " (murmur databases)");
+            "DB index is out of range: this cluster has only database 0 until its operator"
+ + " enables the others (murmur databases)");
 
     private static final int SMALL = 32;
 

@@ -133,7 +133,7 @@ final class DataDirectoryOpener {
             return refuse(
                     Opening.Reason.ROLLED_BACK,
                     backupSentence(identity) + WHAT_TO_DO
-                            + " That undoes no write. To undo writes, stop all nodes before you restore any.");
+                            + " This does not undo any write. To undo writes, stop all nodes before you restore any.");
         }
         if (Files.exists(oldCopy) && !acceptLoss) {
             return refuse(Opening.Reason.ROLLED_BACK, oldCopySentence() + WHAT_TO_DO);
@@ -162,7 +162,7 @@ final class DataDirectoryOpener {
 
     private String backupSentence(Identity identity) {
         return "the data directory " + folder + " is a copy of node " + identity.node()
-        + ", and lacks what the node wrote after the copy was made";
+        + ", and lacks the writes that the node made after the copy";
     }
 
     private boolean hasDatabase() {
@@ -286,7 +286,7 @@ final class DataDirectoryOpener {
     static String rolledBackSentence(Identity identity, long chain) {
         long known = Math.max(identity.chainFloor(), identity.cleanChain());
         return "the database ends at write " + chain + ", but node " + identity.node() + " has already reached write "
-                + known + ": it was lost or put back to an older state";
+                + known + ": it was lost or rolled back";
     }
 
     /// Opens the database, and reads its format version and chain number.

@@ -49,7 +49,7 @@ public final class LayoutFile {
     public static Verdict lanes(DataDirectory dataDirectory, int configured) throws IOException {
         if (configured < 1 || configured > LANES_MAX) {
             return new Verdict.Refused("murmur.storage.lanes is " + configured + "; it must be from 1 to " + LANES_MAX
-                    + ". Set it to as many as the node has cores, or a few more.");
+                    + ". Set it to the number of the node's cores, or slightly higher.");
         }
         DurableFile file = dataDirectory.file(NAME);
         try {
@@ -67,7 +67,7 @@ public final class LayoutFile {
     private static Verdict fix(DataDirectory dataDirectory, DurableFile file, int configured) throws IOException {
         if (hasJournals(dataDirectory)) {
             return new Verdict.Refused("the data directory " + dataDirectory.folder() + " has journals, but its file "
-                    + NAME + ", which says over how many lanes they are spread, is gone" + RESTORE);
+                    + NAME + ", which records the number of lanes, is missing" + RESTORE);
         }
         file.write(new BytesWriter(16).raw(MAGIC).u16(FORMAT).u16(configured).toByteArray());
         return new Verdict.Agreed(configured, null);

@@ -49,7 +49,7 @@ public final class ObjectTable {
         if (object == null && database.get(Family.INDEX, place, reading) != null) {
             object = database.get(Family.OBJECTS, place, reading);
             if (object == null) {
-                throw new StorageFailure("the index has the key, and its object is gone");
+                throw new StorageFailure("the index has the key, but its object is missing");
             }
         }
         return object;

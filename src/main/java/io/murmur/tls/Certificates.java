@@ -87,7 +87,7 @@ public final class Certificates {
         try {
             return LoadedFiles.contextOf(now.keys(), checks.apply(now.trust()));
         } catch (GeneralSecurityException unusable) {
-            throw new IllegalStateException("these certificates have made a context before", unusable);
+            throw new IllegalStateException("these certificates were already used to create a TLS context", unusable);
         }
     }
 
@@ -195,13 +195,13 @@ public final class Certificates {
                     .filter(each -> each.getNotAfter().toInstant().isAfter(now))
                     .filter(each -> each.getNotAfter().toInstant().isBefore(until))
                     .map(each -> files.certificate() + ": the certificate of " + nameAndEnd(each, now)
-                            + "; replace the file by a new one in time, it needs no restart")
+                            + "; replace the file before it expires; no restart is needed")
                     .forEach(sentences::add);
         }
         loaded.authorities().stream()
                 .filter(each -> each.getNotAfter().toInstant().isBefore(until))
                 .map(each -> files.authorities() + ": the authority " + nameAndEnd(each, now)
-                        + "; after that clients refuse what it signed")
+                        + "; after that, clients reject the certificates that it signed")
                 .forEach(sentences::add);
         return sentences;
     }

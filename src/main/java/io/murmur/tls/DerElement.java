@@ -40,12 +40,12 @@ final class DerElement {
                 int lengthBytes = length - LONG_LENGTH;
                 content += lengthBytes;
                 if (lengthBytes == 0 || lengthBytes > BYTES_OF_LENGTH_MAX || content > bytes.length) {
-                    throw new IOException("the length of an element cannot be right");
+                    throw new IOException("an element has an invalid length");
                 }
                 length = new BigInteger(1, bytes, at + 2, lengthBytes).intValueExact();
             }
             if (length > bytes.length - content) {
-                throw new IOException("an element is longer than what is there");
+                throw new IOException("an element is longer than the remaining data");
             }
             elements.add(new DerElement(Arrays.copyOfRange(bytes, at, content + length), content - at));
             at = content + length;
@@ -76,7 +76,7 @@ final class DerElement {
         try {
             return new BigInteger(content()).intValueExact();
         } catch (ArithmeticException | NumberFormatException large) {
-            throw new IOException("a number cannot be right", large);
+            throw new IOException("a number is invalid", large);
         }
     }
 

@@ -26,7 +26,8 @@ public final class HandshakeFailure {
             // Java cannot parse the alert that OpenSSL sends after rejecting a certificate.
             case SSLException reason
             when "Unexpected exception".equals(reason.getMessage()) ->
-                "it broke off the TLS handshake; does it trust the authority that signed the certificate of this node?";
+                "it aborted the TLS handshake; does it trust the authority that signed the"
+ + " certificate of this node?";
             case SSLException reason ->
                 CLASS_NAMES.matcher(String.valueOf(reason.getMessage())).replaceAll("");
             default -> null;

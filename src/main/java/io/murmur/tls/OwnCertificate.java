@@ -31,7 +31,7 @@ public record OwnCertificate(TlsFiles files, OwnKey key, X509ExtendedTrustManage
                 flaws.add(new Flaw(
                         Flaw.Reason.EXPIRED,
                         Flaw.Effect.REFUSED,
-                        start + " expired at " + each.getNotAfter().toInstant() + "; replace the file by a new one"));
+                        start + " expired at " + each.getNotAfter().toInstant() + "; replace the file with a new one"));
             } else if (now.isBefore(each.getNotBefore().toInstant())) {
                 flaws.add(new Flaw(
                         Flaw.Reason.EARLY,

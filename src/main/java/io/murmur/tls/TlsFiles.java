@@ -25,7 +25,7 @@ public record TlsFiles(
 
     public TlsFiles {
         if ((certificate == null) != (key == null)) {
-            throw new IllegalArgumentException("a certificate and its key go together");
+            throw new IllegalArgumentException("a certificate and its key must be given together");
         }
     }
 }

@@ -59,7 +59,7 @@ sealed interface TrackingMessage {
             case ANSWER -> new Answer(in.i64(), in.i64());
             case CHANGED -> new Changed(in.i64(), Value.ofOwned(in.bytes()), in.i64());
             case FLUSHED -> new Flushed(in.i64());
-            default -> throw new MalformedBytes("no tracking message has the number " + tag);
+            default -> throw new MalformedBytes("unknown type of tracking message: " + tag);
         };
         in.expectEnd();
         return message;

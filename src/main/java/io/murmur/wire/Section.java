@@ -56,7 +56,7 @@ final class Section {
             in.varint();
         }
         if (kind == null) {
-            throw new InvariantViolation("a section was written of a kind that is not known");
+            throw new InvariantViolation("a section of an unknown kind was written");
         }
         int bodyAt = in.position() - section.reader().position();
         return new Head(kind, in.i64(), bodyAt);

@@ -82,7 +82,7 @@ final class DevProcessTest {
             String output = dev.awaitOutput();
             assertTrue(
                     output.startsWith("murmur: murmur.ports.http of murmur-2 is " + taken.getLocalPort()
-                            + ", but something listens there already."),
+                            + ", but another process is already listening there."),
                     output);
             assertEquals(ExitCode.FAILURE, dev.awaitExit());
         }

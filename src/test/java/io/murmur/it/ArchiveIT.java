@@ -52,7 +52,7 @@ final class ArchiveIT {
             """.formatted(
                         home.resolve("config/laptop.conf"), Files.createDirectory(folder.resolve("data"))));
         assertEquals(
-                file + " is a good configuration for n1",
+                file + " is a valid configuration for n1",
                 Tools.output(home.resolve("bin/murmur"), "config", "check", file.toString())
                         .lines()
                         .toList()
@@ -94,7 +94,7 @@ final class ArchiveIT {
         Tools.output(Path.of("/bin/sh"), "-e", script.toString());
         Path file = etc.resolve("murmur.conf");
         assertEquals(
-                file + " is a good configuration for n1",
+                file + " is a valid configuration for n1",
                 Tools.output(home.resolve("bin/murmur"), "config", "check", file.toString())
                         .lines()
                         .toList()

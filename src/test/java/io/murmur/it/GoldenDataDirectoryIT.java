@@ -167,7 +167,7 @@ final class GoldenDataDirectoryIT {
         String before = Tools.output(cli, select);
         assertTrue(before.contains("DB index is out of range") && before.contains("after its delete"), before);
         String said = Tools.output(Tools.MURMUR, "databases", "--on", "--address", "127.0.0.1:" + node.httpPort());
-        assertTrue(said.contains("127.0.0.1") && said.contains("are on at all nodes"), said);
+        assertTrue(said.contains("127.0.0.1") && said.contains("are enabled on all nodes"), said);
         assertEquals("\n", Tools.output(cli, select));
         assertEquals("written after its delete\n", Tools.output(cli, "-p", port, "GET", "key-8"));
         assertEquals("1\n", Tools.output(cli, "-p", port, "MOVE", "key-8", "1"));

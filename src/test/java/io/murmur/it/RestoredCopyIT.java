@@ -51,10 +51,10 @@ final class RestoredCopyIT {
 
             fleet.start(0);
             Tools.await("it stops", SECONDS, () -> !fleet.isRunning(0));
-            assertSaid(fleet, "it was put back to an older state. Restore the newer data directory");
+            assertSaid(fleet, "it was rolled back. Restore the newer data directory");
             fleet.start(0);
             Tools.await("it is refused", SECONDS, () -> !fleet.isRunning(0));
-            assertSaid(fleet, "it was put back to an older state. Start the node with --accept-loss");
+            assertSaid(fleet, "it was rolled back. Start the node with --accept-loss");
 
             Path accepted = Files.createFile(fleet.dataDirectory(0).resolve("accept-loss"));
             fleet.start(0);

@@ -110,7 +110,7 @@ class LogDamageTest {
         files.disk.put(SegmentList.NAME, damaged);
         assertRefused(SegmentList.NAME, 4096, "the list of segments is damaged");
         files.disk.put(SegmentList.NAME, new byte[0]);
-        assertRefused(SegmentList.NAME, 0, "a part of the list is gone");
+        assertRefused(SegmentList.NAME, 0, "a part of the segment list is missing");
         files.disk.delete(SegmentList.NAME);
         files.disk.sync();
         assertRefused(SegmentList.NAME, 0, "the list of segments is missing");

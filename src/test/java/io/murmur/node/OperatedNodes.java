@@ -162,7 +162,7 @@ final class OperatedNodes implements AutoCloseable {
     void awaitInTouch(int... some) throws Exception {
         for (int node : some) {
             Clients.await(
-                    "n" + node + " is in touch",
+                    "n" + node + " is reachable",
                     () -> node(node).view().readiness().isReady()
                             && node(node).view().members().stream()
                                             .filter(one -> one.reachable() && one.answers())

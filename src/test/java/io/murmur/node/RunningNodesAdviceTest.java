@@ -187,7 +187,7 @@ final class RunningNodesAdviceTest {
         stop(2);
         Path away = Files.move(data(2), folder.resolve("away"));
         start(2);
-        awaitSaid(2, "bring back the data directory");
+        awaitSaid(2, "restore the data directory");
         stop(2);
         Files.move(data(2), folder.resolve("blank"));
         Files.move(away, data(2));

@@ -55,7 +55,7 @@ class RefusalAdviceTest {
     enum Way {
         ACCEPT_LOSS("Start the node with --accept-loss"),
         MOVE_DATABASE_AWAY("To repair it, move its directory db away"),
-        PUT_BACKUP_IN_PLACE("copy in its place"),
+        PUT_BACKUP_IN_PLACE("replace it with a complete copy"),
         RESTORE_FILE("Restore it from a copy"),
         MOVE_FILE_AWAY_TOO("or move it away, too, and move its directory db away");
 

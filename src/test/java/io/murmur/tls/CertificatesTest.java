@@ -97,12 +97,12 @@ final class CertificatesTest {
     void refusesKeyOfAnotherCertificate() throws Exception {
         new TestCertificates(Files.createDirectory(folder.resolve("other"))).issue("node", "localhost");
         Files.copy(folder.resolve("other/node-key.pem"), key, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
-        assertRefused(key + " does not fit the certificate");
+        assertRefused(key + " does not match the certificate");
         KeyPairGenerator rsa = KeyPairGenerator.getInstance("RSA");
         rsa.initialize(2048);
         Files.writeString(
                 key, pem("PRIVATE KEY", rsa.generateKeyPair().getPrivate().getEncoded()));
-        assertRefused(key + " does not fit the certificate");
+        assertRefused(key + " does not match the certificate");
     }
 
     @Test

@@ -135,6 +135,6 @@ final class KeyFormatsTest {
         openssl.run("pkcs8 -topk8 -scrypt -in @key -passout file:@password -out @written");
         assertRefused(" has a key that is encrypted in an unusual way", PASSWORD);
         openssl.run("pkcs12 -export -inkey @key -in @certificate.pem -passout file:@password -out @written");
-        assertRefused(" is a PKCS#12 store; take the key out of it with: openssl pkcs12", PASSWORD);
+        assertRefused(" is a PKCS#12 store; extract the key with: openssl pkcs12", PASSWORD);
     }
 }

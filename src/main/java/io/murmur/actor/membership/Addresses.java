@@ -39,7 +39,7 @@ public final class Addresses {
         String address = find(name);
         if (address == null) {
             throw new IllegalArgumentException("murmur.cluster.nodes has the addresses " + byName
-                    + ", but none for node " + name + "; add it, for that node belongs to the cluster");
+                    + ", but none for node " + name + "; add it, because that node is a member of the cluster");
         }
         return address;
     }

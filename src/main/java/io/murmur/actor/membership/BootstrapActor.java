@@ -189,7 +189,7 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
 
         @Override
         public void answer(long correlation, BootstrapMessage.Answer answer) {
-            Invariant.check(!replyTo.equals(NOBODY), "only questions are answered");
+            Invariant.check(!replyTo.equals(NOBODY), "only requests can have a reply");
             surroundings.greeter().greet(replyTo, answer);
         }
 

@@ -214,7 +214,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
     }
 
     private void take(Command.Order order) {
-        String obstacle = orders.size() < ORDERS_MAX ? host.obstacle() : "too many changes wait at this node";
+        String obstacle = orders.size() < ORDERS_MAX ? host.obstacle() : "too many changes are pending on this node";
         if (obstacle == null) {
             orders.add(new Waiting(order, step.now().nanosAfterMillis(ORDER_MILLIS)));
         } else {
@@ -260,9 +260,8 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
         FormedCluster formed = agreement.formed();
         String stewards = formed.stewards().nodes().stream().map(formed::nameOf).collect(Collectors.joining(", "));
         order.decided()
-                .completeExceptionally(new PlanRefused("no majority of the stewards (" + stewards + ") has answered."
-                        + " Start them, and see with murmur plan whether the change was made after all; if they are"
-                        + " lost for good, murmur recover names new ones"));
+                .completeExceptionally(new PlanRefused("no majority of the stewards (" + stewards + ") has answered. Start them, and check with murmur plan whether the change was"
+ + " applied. If they are permanently lost, murmur recover chooses new stewards"));
         if (proposesOrder) {
             proposesOrder = false;
             agreement.withdraw();
@@ -338,8 +337,8 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
                         .order()
                         .decided()
                         .completeExceptionally(new PlanRefused(
-                                "other changes came in between; see with murmur plan whether this one was made"
-                                        + " after all"));
+                                "other changes were made at the same time; check with murmur plan whether this"
+ + " change was applied"));
             }
             proposesOrder = false;
         }

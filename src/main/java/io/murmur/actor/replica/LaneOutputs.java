@@ -190,12 +190,12 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
                 supplies.stops()
                         .oldCopy()
                         .accept("another node knows write " + seen + " of this node in partition " + partition
-                                + ", which this data directory does not: it was put back to an older state");
+                                + ", but this data directory lacks it: it was rolled back");
             case ReplicaNotice.ManySiblings many -> warn(many);
             case ReplicaNotice.EventsLost lost -> {
                 LOG.error(
-                        "Key \"{}\" (partition {}) was restored without {} of its events, which no other replica"
-                                + " holds: {}. What they wrote is lost if its row on this node was the only copy",
+                        "Key \"{}\" (partition {}) was restored without {} of its events, which no other"
+ + " replica holds: {}. Those writes are lost if this node had the only copy",
                         lost.key(),
                         lost.partition(),
                         lost.dots().size(),

@@ -59,7 +59,7 @@ final class LaneTables {
         } catch (IOException corrupt) {
             statistics.damaged();
             LOG.error(
-                    "The event index of partition {} is damaged: {}. While the others hold the data, {}",
+                    "The event index of partition {} is damaged: {}. While the other nodes hold the data, {}",
                     partition,
                     corrupt.getMessage(),
                     Remedy.REFILL);

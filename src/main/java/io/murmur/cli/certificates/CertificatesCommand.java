@@ -125,7 +125,7 @@ public final class CertificatesCommand implements Callable<Integer> {
         if (!Files.isDirectory(folder) || !files.has(AUTHORITY)) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
-                    "there is no " + files.certificate(AUTHORITY) + "; name the --folder that this command has filled");
+                    "there is no " + files.certificate(AUTHORITY) + "; set --folder to the directory in which this command created the certificates");
         }
         List<String> names =
                 files.names().stream().filter(name -> !name.equals(AUTHORITY)).toList();
@@ -205,7 +205,7 @@ public final class CertificatesCommand implements Callable<Integer> {
                     + " The name " + AUTHORITY + " and names that end in -key are reserved");
         }
         if (hosts.put(name, own) != null) {
-            throw wrong(name + " is there twice; each needs a name of its own");
+            throw wrong(name + " is given twice; each certificate needs a unique name");
         }
     }
 

@@ -97,7 +97,7 @@ public final class LoginOptions {
                             + ", or name a --password-file");
         }
         if (user.contains(":")) {
-            throw new CommandFailed(ExitCode.USAGE, "HTTP takes no user whose name has a colon, such as " + user);
+            throw new CommandFailed(ExitCode.USAGE, "HTTP does not support user names with a colon, such as " + user);
         }
         Certificates certificates = certificates(node);
         return password == null ? NodeHttp.anonymous(certificates) : NodeHttp.of(certificates, user, password);

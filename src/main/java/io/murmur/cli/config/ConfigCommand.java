@@ -48,7 +48,7 @@ public final class ConfigCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Which command: check or print?");
+        throw new ParameterException(spec.commandLine(), "Give one of the commands check and print.");
     }
 
     @Command(
@@ -72,7 +72,7 @@ public final class ConfigCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         warnings.forEach(warning -> out.println("warning: " + warning));
         ProtocolNote.of(settings, values).forEach(out::println);
-        out.println(file + " is a good configuration for " + settings.place().name());
+        out.println(file + " is a valid configuration for " + settings.place().name());
         return ExitCode.OK;
     }
 

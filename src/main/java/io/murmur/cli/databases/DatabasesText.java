@@ -11,35 +11,35 @@ final class DatabasesText {
 
     static final String DONE = """
 
-        Databases 0 to 15 are on at all nodes. Start the programs above again: their open connections still work in
+        Databases 0 to 15 are enabled on all nodes. Restart the programs listed above: their open connections still use
         database 0.\
         """;
 
     static final String NOT_YET = """
 
-        Switched on, but not all nodes have confirmed it yet. They learn it from each other; run the command again.\
+        The databases are enabled, but not all nodes have confirmed this yet. Run the command again to check.\
         """;
 
     private static final String ON =
-            "Clients of the plain ports can select databases 0 to 15. Each has keys of its own.\n";
+            "Clients of the plain ports can select databases 0 to 15. Each database has its own"
+ + " keys.\n";
 
     private static final String OFF = """
         Clients can select database 0 only. It holds all keys of this cluster.
         """;
 
     private static final String REFUSED = """
-        These programs selected another one. That was refused, and most client libraries then continue in database 0:
+        These programs tried to select another database and were refused. Most client libraries then use database 0:
 
         """;
 
     private static final String WHAT_CHANGES = """
         What "murmur databases --on" changes:
-        - Clients of the plain ports can select databases 0 to 15. Each has keys of its own.
-        - All keys that exist stay in database 0. A program that selects another database finds it empty: let it fill it
-          anew, or carry its keys over with MOVE (src/docs/databases.md).
-        - FLUSHDB and cache:clear of such a program no longer delete what others have in database 0.
-        - It cannot be switched off again, and versions of Murmur that do not know databases no longer work with the
-          data.
+        - Clients of the plain ports can select databases 0 to 15. Each database has its own keys.
+        - Existing keys stay in database 0. A program that selects another database finds it empty. Let the program
+          recreate its keys, or move them with MOVE (src/docs/databases.md).
+        - FLUSHDB and cache:clear of such a program no longer delete the keys of other programs in database 0.
+        - This cannot be undone. Versions of Murmur that do not support databases can no longer use the data.
         """;
 
     private DatabasesText() {}

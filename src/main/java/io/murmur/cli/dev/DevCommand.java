@@ -133,8 +133,8 @@ public final class DevCommand implements Callable<Integer> {
 
     private int runTemporary() throws Exception {
         if (number != null) {
-            throw wrong("--node starts a node of a cluster that is there, --temporary makes a new one; give only one of"
-                    + " them");
+            throw wrong("--node starts a node of an existing cluster, and --temporary creates a new cluster;"
+ + " give only one of them");
         }
         Path root = Files.createTempDirectory("murmur-");
         try {
@@ -154,8 +154,8 @@ public final class DevCommand implements Callable<Integer> {
                 .toList();
         PortCheck.requireFree(
                 nodes,
-                "Stop what listens there (another 'bin/murmur dev'?), or choose other ports, for example --base-port"
-                        + " 8000.");
+                "Stop the process that listens there (another 'bin/murmur dev'?), or choose other"
+ + " ports, for example --base-port 8000.");
         boolean isNew = folder.size() == 0;
         folder.write(nodes, shared, surroundings.environment(), folder.hasPlayground());
         for (DevNode node : nodes) {

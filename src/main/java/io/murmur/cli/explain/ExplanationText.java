@@ -4,6 +4,7 @@ import io.murmur.tool.TextTable;
 import io.murmur.server.http.status.Explanation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /// Formats the result of `murmur explain` as human-readable text. Keys of `raft` and `paxos` namespaces are delegated
 /// to [LedExplanationText].
@@ -14,6 +15,21 @@ final class ExplanationText {
     private static final String ADDED = "added in all";
     private static final String FIELD = "field ";
     private static final String MEMBER = "member ";
+
+    /// Clearer wording for some values of [Explanation.Version#fate]. The values themselves are fixed, because they
+    /// are part of the JSON document.
+    private static final Map<String, String> FATE_DESCRIPTIONS = Map.ofEntries(
+            Map.entry("in place", "visible"),
+            Map.entry("a later write of it is in place", "hidden by a later write of this element"),
+            Map.entry("removed what it knew of", "removed the elements that its writer had seen"),
+            Map.entry("is counted", "included in the sum"),
+            Map.entry("is united", "included in the union"),
+            Map.entry("hidden: the value is no number", "hidden: the value is not a number"),
+            Map.entry("hidden: the value is no HyperLogLog", "hidden: the value is not a HyperLogLog"),
+            Map.entry("says when a value ends", "sets the expiry time"),
+            Map.entry("a delete beside a value", "concurrent with a value, which stays visible"),
+            Map.entry("a delete beside elements", "concurrent with elements, which stay visible"),
+            Map.entry("repeats an operation", "duplicate from a retried operation"));
 
     private final StringBuilder text = new StringBuilder();
 
@@ -43,8 +59,8 @@ final class ExplanationText {
         line("asked " + explained.node() + ", " + explained.at());
         line("");
         String shown = explained.shown() == null ? "nothing" : "\"" + explained.shown() + "\"";
-        String reader = isCollection(explained) ? "A reader of a single value" : "A reader";
-        line(reader + " is shown " + shown + ": " + explained.why() + ".");
+        String reader = isCollection(explained) ? "A read of a single value" : "A read";
+        line(reader + " returns " + shown + ": " + explained.why() + ".");
         explained.versions().forEach(this::write);
         if (explained.more() > 0) {
             line("");
@@ -52,7 +68,7 @@ final class ExplanationText {
         }
         line("");
         TextTable replicas = new TextTable();
-        replicas.row(List.of("replica", "state", "bytes", "digest", "came", "knows of this key"));
+        replicas.row(List.of("replica", "state", "bytes", "digest", "came", "known writes"));
         for (Explanation.Replica replica : explained.replicas()) {
             replicas.row(List.of(
                     replica.owner(),
@@ -67,7 +83,7 @@ final class ExplanationText {
             replica.lost().forEach(event -> line(replica.owner() + " had applied " + event + " and has lost it"));
         }
         explained.silent().forEach(replica -> line(replica + " did not answer"));
-        explained.declined().forEach((replica, why) -> line(replica + " would not answer: " + why));
+        explained.declined().forEach((replica, why) -> line(replica + " refused the request: " + why));
     }
 
     private static String came(Explanation.Replica replica) {
@@ -82,19 +98,25 @@ final class ExplanationText {
 
     private void write(Explanation.Version version) {
         line("");
-        line(version.event() + ": " + what(version) + " -- " + version.fate());
-        line("  written through " + version.writer() + " at " + version.time() + " by its clock, operation "
+        line(version.event() + ": " + what(version) + " -- " + fate(version));
+        line("  written on " + version.writer() + " at " + version.time() + " by its clock, operation "
                 + version.operation());
-        line("  lives at " + names(version.heldBy())
-                + (version.supersededAt().isEmpty() ? "" : "; superseded at " + names(version.supersededAt()))
+        line("  stored on " + names(version.heldBy())
+                + (version.supersededAt().isEmpty() ? "" : "; superseded on " + names(version.supersededAt()))
                 + (version.missingAt().isEmpty() ? "" : "; has not reached " + names(version.missingAt())));
+    }
+
+    private static String fate(Explanation.Version version) {
+        return FATE_DESCRIPTIONS
+                .getOrDefault(version.fate(), version.fate())
+                .replace("the last writer took the key for a", "the latest write made the key a");
     }
 
     private static String what(Explanation.Version version) {
         String kind = version.kind();
         String value = "\"" + version.preview() + "\", " + version.bytes() + " bytes";
         if (kind.startsWith(ADDED)) {
-            return "added " + version.preview() + " in all" + kind.substring(ADDED.length());
+            return "added " + version.preview() + " in total" + kind.substring(ADDED.length());
         }
         if (kind.startsWith(VALUE)) {
             return value + kind.substring(VALUE.length());
@@ -114,6 +136,6 @@ final class ExplanationText {
     }
 
     private static String names(List<String> replicas) {
-        return replicas.isEmpty() ? "nobody" : String.join(", ", replicas);
+        return replicas.isEmpty() ? "no replica" : String.join(", ", replicas);
     }
 }

@@ -17,7 +17,7 @@ final class LedExplanationText {
         text.append("key \"" + explained.key() + "\"" + database + ", slot " + explained.slot() + ", partition "
                 + explained.partition() + ", replicas " + String.join(", ", explained.owners()) + "\n");
         boolean isPaxos = Explanation.BY_MAJORITY.equals(explained.namespace().conflict());
-        String leader = led.leader() == null ? "no leader" : led.leader() + " leads";
+        String leader = led.leader() == null ? "no leader" : led.leader() + " is the leader";
         text.append("namespace " + explained.namespace().name() + ": "
                 + (isPaxos ? "paxos, " + Explanation.BY_MAJORITY : leader) + "\n");
         text.append("asked " + explained.node() + ", " + explained.at() + "\n\n");
@@ -45,7 +45,7 @@ final class LedExplanationText {
         }
         text.append(replicas.text());
         explained.silent().forEach(replica -> text.append(replica).append(" did not answer\n"));
-        explained.declined().forEach((replica, why) -> text.append(replica + " cannot tell: it is " + why + "\n"));
+        explained.declined().forEach((replica, why) -> text.append(replica + " cannot report the key: it is " + why + "\n"));
         if (!led.agree()) {
             text.append("\nThe replicas differ, and no write explains it: bin/murmur verify says what to do.\n");
         }
@@ -54,13 +54,13 @@ final class LedExplanationText {
 
     private static String outcome(Explanation explained) {
         boolean isServed = 2 * explained.silent().size() < explained.owners().size();
-        String unserved = "Reads fail while so few replicas are reachable";
+        String unserved = "Reads fail because too few replicas are reachable";
         if (Explanation.UNDECIDED.equals(explained.type())) {
-            return isServed ? "The next read decides what is shown" : unserved;
+            return isServed ? "The next read decides the value" : unserved;
         }
         String shown = explained.shown() == null
                 ? ("nothing".equals(explained.type()) ? "" : "a ") + explained.type()
                 : "\"" + explained.shown() + "\"";
-        return (isServed ? "A reader is shown " : unserved + ". Else it is shown ") + shown;
+        return (isServed ? "A read returns " : unserved + ". Otherwise a read would return ") + shown;
     }
 }

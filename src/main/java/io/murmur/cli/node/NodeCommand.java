@@ -128,7 +128,7 @@ public final class NodeCommand implements Callable<Integer> {
             throw new CommandFailed(
                     ExitCode.FAILURE,
                     key + " is " + port + ", but this node cannot listen there on " + host + " (murmur.node.bind): "
-                            + obstacle + ". Stop what uses the port, or choose another one.");
+                            + obstacle + ". Stop the process that uses the port, or choose another one.");
         }
     }
 

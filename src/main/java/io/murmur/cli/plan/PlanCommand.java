@@ -131,7 +131,7 @@ public final class PlanCommand implements Callable<Integer> {
         if (!fits) {
             throw wrong("The action " + action + " takes other arguments.");
         } else if (lost && !action.equals("leave")) {
-            throw wrong("--lost goes with leave only.");
+            throw wrong("--lost can be used only with leave.");
         }
     }
 

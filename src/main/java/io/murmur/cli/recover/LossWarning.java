@@ -27,7 +27,7 @@ final class LossWarning {
         table.row(List.of("node", "newest write it holds", "data directory"));
         left.forEach(node -> table.row(
                 List.of(node.node(), moment(node.newestWriteMillis()), node.lacksData() ? "lost data" : "whole")));
-        gone.forEach(name -> table.row(List.of(name, "-", "gone for good")));
+        gone.forEach(name -> table.row(List.of(name, "-", "permanently lost")));
         LongSummaryStatistics newest =
                 left.stream().mapToLong(RecoveryDocument::newestWriteMillis).summaryStatistics();
         return table.text()

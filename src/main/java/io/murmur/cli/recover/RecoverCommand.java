@@ -37,9 +37,9 @@ import picocli.CommandLine.Spec;
         description = {
             "Continues with the remaining nodes after more data directories were lost than the cluster can"
             + " tolerate.",
-            "Name all running nodes, including those restored from a copy. The data directories of all other"
-            + " nodes are declared permanently lost. Those nodes must rejoin with empty data directories,"
-            + " and a disk that is found later is refused.",
+            "Name all running nodes, including those restored from a copy. The data directories"
+ + " of all other nodes are declared permanently lost. Those nodes must rejoin with"
+ + " empty data directories, and a disk that is found later is refused.",
             "Without --accept-loss, the command only shows what would be lost. Run it on the machine of a node."
         })
 public final class RecoverCommand implements Callable<Integer> {

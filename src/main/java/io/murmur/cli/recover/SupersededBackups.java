@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// replaced them.
 final class SupersededBackups {
 
-    private static final String WAY_BACK = "To go back to the copies, stop all nodes, restore every node again or"
-            + " empty its data directory, and only then start them.";
+    private static final String WAY_BACK = "To go back to the copies, stop all nodes, restore every node again or empty its"
+ + " data directory, and only then start them.";
 
     private SupersededBackups() {}
 

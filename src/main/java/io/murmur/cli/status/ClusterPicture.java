@@ -161,7 +161,7 @@ record ClusterPicture(List<Row> rows) {
             }
             Answer.Silent silent = silentByAddress.get(address.toString());
             return silent == null
-                    ? new Row(member.name(), address.toString(), null, "another node answers there", false)
+                    ? new Row(member.name(), address.toString(), null, "a different node responds at that address", false)
                     : new Row(member.name(), address.toString(), null, silent.reason(), silent.isThere());
         }
     }

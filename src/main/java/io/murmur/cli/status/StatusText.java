@@ -23,7 +23,7 @@ final class StatusText {
         List<String> warnings = Warnings.of(picture);
         warnings.forEach(warning -> text.append("! ").append(warning).append('\n'));
         if (picture.answered().isEmpty()) {
-            return text.append(picture.isSomebodyThere() ? "No node gave its status.\n" : "No node answered.\n")
+            return text.append(picture.isSomebodyThere() ? "No node returned its status.\n" : "No node answered.\n")
                     .toString();
         }
         if (warnings.isEmpty()) {

@@ -32,7 +32,7 @@ final class Warnings {
             if (row.status() == null) {
                 String where =
                         row.address().isEmpty() || row.address().equals(row.name()) ? "" : " at " + row.address();
-                found.add(row.name() + (row.isThere() ? " gives no status" : " does not answer") + where + ": "
+                found.add(row.name() + (row.isThere() ? " returned no status" : " does not answer") + where + ": "
                         + row.silence());
             } else if (!row.isReady()) {
                 NodeStatus.Self node = row.status().node();
@@ -114,7 +114,7 @@ final class Warnings {
             return;
         }
         for (NodeStatus.Namespace namespace : cluster.namespaces()) {
-            String what = namespace.sloppy() ? "need other nodes in the place of replicas at " : "fail at ";
+            String what = namespace.sloppy() ? "need fallback nodes instead of replicas at " : "fail at ";
             String where = " of " + cluster.partitions() + " partitions " + what
                     + status.node().name() + " in namespace " + namespace.name() + ": it reaches fewer than ";
             int unwritable = partitions.withFewerThan(namespace.writeOwners());

@@ -37,7 +37,7 @@ record LedVerificationText(LedVerification led, boolean isPaxos) {
         int partitions =
                 led.byVerdict().values().stream().mapToInt(Integer::intValue).sum();
         String quick =
-                isPaxos ? "only asked whether replicas vote, no rows" : "only places in the log compared, no rows";
+                isPaxos ? "only checked whether replicas vote, no rows" : "only log positions compared, no rows";
         String compared = read ? led.rows() + " rows compared" : quick;
         StringBuilder text = new StringBuilder((isPaxos ? "paxos namespaces: " : "namespaces with a leader: ")
                 + partitions
@@ -128,9 +128,10 @@ record LedVerificationText(LedVerification led, boolean isPaxos) {
                 isPaxos
                         ? "Replicas of paxos namespaces differ. They repair each other, which can take a minute or"
                                 + " two: verify again. If the same keys still differ, please report it."
-                        : "Replicas that follow a leader differ, and nothing repairs that: please report it. While the"
-                                + " others are up: stop the node that is wrong, move the directory partitions out of its"
-                                + " data directory, and start it. It fetches the rows from the others.";
+                        : "Replicas that follow a leader differ, and this is not repaired automatically:"
+ + " please report it. While the other nodes are up: stop the node that is wrong, move"
+ + " the directory partitions out of its data directory, and start it. It fetches the"
+ + " rows from the others.";
         };
     }
 }

@@ -76,7 +76,7 @@ final class BootstrapConflicts {
     }
 
     private void judgeRival(String name, PeerAnswers.Rival rival) {
-        reasons.add("two nodes say they are " + name + ", one of them with the id " + rival.node()
+        reasons.add("two nodes have the name " + name + ", one of them with the id " + rival.node()
                 + "; murmur.node.name must be different on every node");
     }
 
@@ -125,7 +125,7 @@ final class BootstrapConflicts {
         NodeId proposerNow = proposal.proposer().equals(self.name()) ? self.node() : heardIdOf(proposal.proposer());
         if (proposerNow != null && !proposerNow.equals(proposal.proposerId())) {
             reasons.add(voter + " has voted for " + proposal + ", but the data directory of " + proposal.proposer()
-                    + " now has the id " + proposerNow + ". Bring back the data directory " + proposal.proposerId()
+                    + " now has the id " + proposerNow + ". Restore the data directory " + proposal.proposerId()
                     + "; if no data directory of that cluster is left anywhere, empty the data directory of " + voter);
         }
     }
@@ -148,7 +148,7 @@ final class BootstrapConflicts {
 
     private static String oldCopy(String name, Proposal proposal, String known) {
         return "node " + name + " has voted for " + proposal + ", of which this data directory knows " + known
-                + ": a data directory was put back to an older state; bring back the newer one";
+                + ": a data directory was rolled back; restore the newer one";
     }
 
     private @Nullable Proposal ownProposal() {
@@ -163,8 +163,8 @@ final class BootstrapConflicts {
         if (remembersVotes) {
             reasons.add("node " + name + " has a blank data directory but has seen cluster"
                     + " " + cluster + ", in which " + name
-                    + " has the id " + missing + "; start the nodes of that cluster. If it is gone for good, empty the"
-                    + " data directory of " + name + " again");
+                    + " has the id " + missing + "; start the nodes of that cluster. If it is permanently lost, empty the data"
+ + " directory of " + name + " again");
         }
     }
 
@@ -186,9 +186,8 @@ final class BootstrapConflicts {
         } else if (!known.equals(self.node())) {
             reasons.add(missing(self, formed.cluster(), known));
         } else if (!mayJoin(state.phase(), formed)) {
-            reasons.add("cluster " + formed.cluster() + " of node " + name + " has this data directory as a member,"
-                    + " but the data directory has voted for another cluster: it was put back to an older state; bring"
-                    + " back the newer one");
+            reasons.add("cluster " + formed.cluster() + " of node " + name + " has this data directory as a member, but the data directory has voted for another"
+ + " cluster: it was rolled back; restore the newer one");
         }
     }
 
@@ -207,9 +206,9 @@ final class BootstrapConflicts {
     /// Returns the error message for a new data directory whose node name already belongs to a member of `cluster`.
     static String missing(Introduction self, ClusterId cluster, NodeId missing) {
         return "this data directory is blank and has the id " + self.node() + ", but in cluster " + cluster + " node "
-                + self.name() + " has the id " + missing + ". It owns nothing there and does not serve: bring back the"
-                + " data directory " + missing
-                + ", or a copy of it. If both are lost for good, murmur plan replace " + self.name()
+                + self.name() + " has the id " + missing + ". This node holds no replicas in that cluster and does not serve: restore the data"
+ + " directory " + missing
+                + ", or a copy of it. If both are permanently lost, murmur plan replace " + self.name()
                 + " gives its replicas to this one; if most disks are lost, name the nodes that are left in murmur"
                 + " recover";
     }

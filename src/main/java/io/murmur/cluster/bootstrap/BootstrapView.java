@@ -53,7 +53,7 @@ final class BootstrapView {
             return "the bootstrap record of this data directory belongs to node"
                     + " " + record.name() + " with id " + record.node()
                     + ", but murmur.node.name is " + self.name() + " and the data directory's id is " + self.node()
-                    + "; give the data directory back to its node, or correct the name";
+                    + "; use this data directory only for its own node, or correct the name";
         }
         return switch (record.phase()) {
             case BootstrapPhase.Member(var formed) -> conflictWith(formed);
@@ -86,7 +86,7 @@ final class BootstrapView {
             return "murmur.node.name is " + self.name() + ", which is not among murmur.cluster.nodes: " + terms.nodes();
         } else if (terms.leftOut().contains(self.name())) {
             return "murmur.cluster.dangerously-form-without names " + self.name()
-                    + " itself; it is for the nodes that are left";
+                    + " itself; the setting is meant for the remaining nodes";
         }
         return null;
     }

@@ -107,7 +107,7 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
     @Override
     public void on(MembershipInput input, Now now, Outputs<Void> out) {
         Invariant.check(
-                (published == null) == input instanceof MembershipInput.Started, "membership starts first, and once");
+                (published == null) == input instanceof MembershipInput.Started, "membership must be started exactly once, before any other input");
         noticeStall(now);
         switch (input) {
             case MembershipInput.Started(var own) -> start(own, now, out);
@@ -205,7 +205,7 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         PeerProgress ours = heartbeat.contact().remembers();
         if (ours.contradicts(self, dataDirectory)) {
             out.publish(new OldCopyRestored("node " + heartbeat.self().name() + " remembers writes up to "
-                    + ours.synced() + " that this node's data directory lacks: it was put back to an older state"));
+                    + ours.synced() + " that this node's data directory lacks: it was rolled back"));
         }
         if (fresh) {
             // Compare the clock before the member counts as reachable, because expiry depends on it.

@@ -86,11 +86,11 @@ final class Changes {
         Member before = next.last.member(name);
         Planning.Plan running = next.last.planning().plan();
         if (before == null || before.state() != State.ACTIVE) {
-            return " gets its replicas by another change of the draft; murmur plan shows it";
+            return " gets its replicas from another change of the draft; murmur plan shows it";
         }
         return running != null && running.target().names(before.node())
-                ? " gets its share by the plan that runs; murmur plan watch shows how far that is"
-                : " holds data already; if it lacks its share, plan balance";
+                ? " gets its share from the running plan; murmur plan watch shows the progress"
+                : " already holds data; if it has less than its share, run murmur plan balance";
     }
 
     private boolean isReachable(Member member) {
@@ -106,8 +106,8 @@ final class Changes {
         } else if (isReachable(member)) {
             next.put(member.in(State.LEAVING));
         } else {
-            throw new PlanRefused(member.name() + " cannot be reached, so it cannot hand over its data; start it, or"
-                    + " say --lost if its data is gone for good");
+            throw new PlanRefused(member.name() + " cannot be reached, so it cannot hand over its data; start it, or add --lost if its"
+ + " data is permanently lost");
         }
     }
 
@@ -149,8 +149,8 @@ final class Changes {
             if (left < set.nodes().size()
                     && left < Quorums.majorityOf(set.nodes().size())) {
                 throw new PlanRefused("without " + name + " some partitions have " + left + " of "
-                        + set.nodes().size() + " replicas left, which may lack what was acknowledged; bring back its"
-                        + " data directory or a copy of it, or use murmur recover to continue with the rest");
+                        + set.nodes().size() + " replicas left, which may lack acknowledged writes; restore its data directory or a"
+ + " copy of it, or use murmur recover to continue with the remaining data");
             }
         }
     }

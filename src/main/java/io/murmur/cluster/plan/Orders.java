@@ -48,7 +48,7 @@ public final class Orders {
     public static void requireNoPlan(FormedCluster last) {
         Planning.Plan plan = last.planning().plan();
         if (plan != null) {
-            throw new PlanRefused("replicas and namespaces change only while no other plan runs, and this one does: "
+            throw new PlanRefused("replicas and namespaces change only while no other plan runs, but this plan is running: "
                     + Steps.wordsOf(plan) + ". Wait for it with murmur plan watch, or end it with murmur plan abort");
         }
     }
@@ -59,7 +59,7 @@ public final class Orders {
                 .filter(change -> change.rules() != null)
                 .findFirst()
                 .map(change -> new PlanRefused("these settings are active, but the draft has another change: " + change
-                        + ". murmur plan abort forgets the draft"))
+                        + ". murmur plan abort discards the draft"))
                 .orElseGet(() -> new PlanRefused("the cluster already has these settings"));
     }
 
@@ -114,8 +114,8 @@ public final class Orders {
         for (Lost one : next.lost) {
             if (last.partitionMap().names(one.was().node())) {
                 throw new PlanRefused(one.was().name()
-                        + " is lost for good, so its replicas have to be rebuilt; pause the plan, or add"
-                        + " changes to it");
+                        + " is permanently lost, so its replicas must be rebuilt; pause the plan, or add"
+ + " changes to it");
             }
         }
         next.sets = Moves.aborted(last.partitionMap());
@@ -169,13 +169,13 @@ public final class Orders {
     private static void requireNew(Applicant applicant, FormedCluster last) {
         String name = applicant.name();
         if (last.lostNodes().contains(applicant.node())) {
-            throw new PlanRefused("the data directory of " + name + " was declared lost; empty it to join anew");
+            throw new PlanRefused("the data directory of " + name + " was declared lost; empty it to join again");
         } else if (last.nameOf(applicant.node()) != null) {
             throw new PlanRefused("the data directory of " + name + " is that of " + last.nameOf(applicant.node())
                     + ", or a copy of it; a new node needs an empty one");
         } else if (last.idOf(name) != null) {
-            throw new PlanRefused("the cluster has a node " + name + " with another data directory. If that one is"
-                    + " lost for good, murmur plan replace " + name
+            throw new PlanRefused("the cluster has a node " + name + " with another data directory. If that directory is permanently lost, murmur plan"
+ + " replace " + name
                     + " gives its replicas to this one. For murmur recover, add this node to its own"
                     + " murmur.cluster.nodes instead, and restart it");
         } else if (last.members().size() >= ClusterTerms.NODES_MAX) {

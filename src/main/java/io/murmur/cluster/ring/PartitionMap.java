@@ -31,7 +31,7 @@ public record PartitionMap(long epoch, Partitions partitions, List<ReplicaSet> r
                     !nodes.isEmpty() && new TreeSet<>(nodes).size() == nodes.size(),
                     "a partition has at least one replica, all different");
             NodeId joining = move == null ? null : move.joining();
-            Invariant.check(joining == null || !nodes.contains(joining), "a joining node is no replica yet");
+            Invariant.check(joining == null || !nodes.contains(joining), "a joining node must not be a replica yet");
         }
 
         public ReplicaSet(long epoch, List<NodeId> nodes) {

@@ -85,7 +85,7 @@ public final class Placement {
         Planner.requireEnough(members.size(), replicas);
         Invariant.check(
                 new TreeSet<>(members.stream().map(Member::node).toList()).size() == members.size(),
-                "a node is a member once");
+                "a node must be listed only once");
         Placement placement = new Placement(old, members, replicas);
         return placement.ordered(placement.chosen());
     }
@@ -157,7 +157,7 @@ public final class Placement {
                 }
             }
         }
-        Invariant.check(flow.fill(SOURCE, SINK) == partitions * replicas, "the shares have room for all replicas");
+        Invariant.check(flow.fill(SOURCE, SINK) == partitions * replicas, "the shares must have capacity for all replicas");
         return Arrays.stream(edges)
                 .map(row -> IntStream.range(0, count)
                         .filter(place -> flow.carries(row[place]))

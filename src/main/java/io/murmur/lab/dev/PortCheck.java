@@ -26,7 +26,7 @@ public final class PortCheck {
         }
         if (!taken.isEmpty()) {
             throw new CommandFailed(
-                    ExitCode.FAILURE, String.join(", ", taken) + ", but something listens there already. " + advice);
+                    ExitCode.FAILURE, String.join(", ", taken) + ", but another process is already listening there. " + advice);
         }
     }
 }

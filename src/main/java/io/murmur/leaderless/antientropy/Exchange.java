@@ -91,7 +91,7 @@ final class Exchange {
 
     private @Nullable String failure(Now now) {
         return phase instanceof Comparison partitions && partitions.isTooMuch()
-                ? "more partitions differ than can be told"
+                ? "too many partitions differ to be listed"
                 : kit.failure(now);
     }
 

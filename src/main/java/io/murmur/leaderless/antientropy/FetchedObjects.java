@@ -130,6 +130,6 @@ final class FetchedObjects {
         if (refusal != null) {
             return "this node rejected fetched data: " + refusal;
         }
-        return !waiting.isEmpty() && now.hasReached(untilNanos) ? "this node does not store what was fetched" : null;
+        return !waiting.isEmpty() && now.hasReached(untilNanos) ? "this node did not store the fetched data" : null;
     }
 }

@@ -114,7 +114,7 @@ final class KeyCatchUp implements ExchangePhase {
             segmentsLeft.addAll(0, segments);
             compareNext(now, out);
         } else {
-            kit.requests().fail("more differs in one segment than can be compared at once");
+            kit.requests().fail("one segment has too many differences to compare at once");
         }
     }
 

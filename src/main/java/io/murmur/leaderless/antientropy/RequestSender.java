@@ -71,7 +71,7 @@ public final class RequestSender {
         fail(
                 reply instanceof SyncReply.Declined(_, var reason)
                         ? "no answer: " + reason
-                        : "an answer does not fit");
+                        : "a reply does not match its request");
     }
 
     /// Returns whether a reply to the pending request may still arrive in time.
@@ -83,6 +83,6 @@ public final class RequestSender {
     /// Returns why the exchange cannot continue, or null if it can. Either the pending request has used all its
     /// attempts, or [#fail] was called.
     public @Nullable String failure(Now now) {
-        return failure == null && open != null && !isWaiting(now) ? "no answer came" : failure;
+        return failure == null && open != null && !isWaiting(now) ? "no reply arrived" : failure;
     }
 }

@@ -13,7 +13,7 @@ public record PartWords(String written, String source, String alone, String besi
 
     /// The default phrases.
     static final PartWords PLAIN = new PartWords(
-            "addition", "addition", "made of %s", "what %s gave", "is added", "hidden: the value is something else");
+            "addition", "addition", "made of %s", "the contribution of %s", "is added", "hidden: the value is something else");
 
     private String count(String sentence, long events) {
         return sentence.formatted(events + " " + source + (events == 1 ? "" : "s"));

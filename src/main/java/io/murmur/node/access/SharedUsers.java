@@ -149,8 +149,9 @@ public final class SharedUsers implements Store {
             throw new IOException(
                     "the file " + file.path() + " holds the users of the cluster, but it cannot be read: "
                     + unreadable.getMessage()
-                    + ". Copy the file from the data directory of another node, or from a copy; it is the"
-                    + " same on all nodes. If there is no copy, delete the file and set the users again",
+                    + ". Copy the file from the data directory of another node, or from a copy of a data"
+ + " directory; it is the same on all nodes. If there is no copy, delete the file and"
+ + " set the users again",
                     unreadable);
         }
     }

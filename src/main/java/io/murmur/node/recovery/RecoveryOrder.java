@@ -119,8 +119,8 @@ public final class RecoveryOrder implements RecoveryService {
             Introduction process = member.peer();
             if (process == null || !member.reachable()) {
                 return name
-                        + " is not reachable from this node; start it (with --accept-loss if its data directory was"
-                        + " restored from a copy), or do not name it";
+                        + " is not reachable from this node; start it (with --accept-loss if its data"
+ + " directory was restored from a copy), or do not name it";
             } else if (!recovery.hasHeard(process)) {
                 return name + " runs a version that does not know this command; upgrade all nodes first";
             }

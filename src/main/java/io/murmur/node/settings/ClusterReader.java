@@ -63,7 +63,7 @@ final class ClusterReader {
             if (address == null) {
                 complain("has \"" + text + "\"; each node must be " + NodeAddress.FORM);
             } else if (found.stream().anyMatch(other -> other.name().equals(address.name()))) {
-                complain("has " + address.name() + " twice; each name must be there once");
+                complain("has " + address.name() + " twice; each name must be unique");
             } else if (found.stream().anyMatch(address::isAt)) {
                 complain("has two nodes at " + address.target() + "; each needs an address of its own");
             } else {

@@ -184,7 +184,7 @@ public final class FeatureTracker implements CommonFeatures {
             LOG.info("All members of the cluster have reached feature level {}", reached.common());
         }
         if (reached.databases() && !before.databases()) {
-            LOG.info("Numbered databases are on: each database that clients select has its own keys");
+            LOG.info("Numbered databases are enabled: each database that clients select has its own keys");
         }
     }
 

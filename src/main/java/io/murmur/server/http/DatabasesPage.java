@@ -25,10 +25,10 @@ final class DatabasesPage {
             return HttpRoutes.sentence(
                     503, "This node belongs to no cluster yet; /health/ready says what it waits for.");
         } else if (!request.method().equals(HttpMethods.POST)) {
-            return HttpRoutes.sentence(405, "Use POST to switch databases on; /status shows whether they are.");
+            return HttpRoutes.sentence(405, "Use POST to enable databases; /status shows whether they are enabled.");
         } else if (!LocalRequests.isFromHere(request)) {
             return HttpRoutes.sentence(
-                    403, "Databases are switched on only from the machine of a node: run murmur databases there.");
+                    403, "Databases can be enabled only from the machine of a node: run murmur databases there.");
         } else if (!request.getUri()
                 .query()
                 .getOrElse("cluster", "")
@@ -38,6 +38,6 @@ final class DatabasesPage {
         return view.switchDatabasesOn()
                 ? HttpRoutes.json(200, "{\"on\":true}")
                 : HttpRoutes.sentence(
-                        409, "Not done: not all nodes of the cluster know databases yet; upgrade the others first.");
+                        409, "Not done: not all nodes of the cluster support databases yet; upgrade the others first.");
     }
 }

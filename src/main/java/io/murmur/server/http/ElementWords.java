@@ -44,7 +44,7 @@ final class ElementWords {
     String why() {
         int count = shown.size();
         String what = (type == KeyType.HASH ? "field" : "member") + (count == 1 ? "" : "s");
-        return "it is a " + type() + " of " + count + " " + what + ", the type of its last writer";
+        return "it is a " + type() + " of " + count + " " + what + ", because the latest write determines the type";
     }
 
     /// Describes the element that an event belongs to.

@@ -128,7 +128,7 @@ final class ExplanationReport {
             boolean isUnreadable = report.shown().stream().anyMatch(shown -> shown.object() == null);
             return report.shown().isEmpty()
                     ? "no replica answered"
-                    : isUnreadable ? "no copy of it can be read" : "no replica that answered knows the key";
+                    : isUnreadable ? "no copy of it can be read" : "no replica that answered has the key";
         }
         if (visible.isEmpty() && merged.isAlive() && !merged.isAliveAt(now.toEpochMilli())) {
             return "it has expired";
@@ -138,7 +138,7 @@ final class ExplanationReport {
         }
         if (visible.isEmpty()) {
             return namespace.conflict() == ConflictRule.LAST_WRITER && merged.isAlive()
-                    ? "the last writer deleted it, or its value has expired"
+                    ? "the latest write deleted it, or its value has expired"
                     : "it is deleted";
         }
         Part made = visible.getFirst().part();
@@ -181,9 +181,10 @@ final class ExplanationReport {
 
     private String whyOf(long versions) {
         return namespace.conflict() == ConflictRule.LAST_WRITER
-                ? "it is the last writer's of " + versions + " versions"
+                ? "it is the latest of " + versions + " versions"
                 : "of " + versions
-                        + " concurrent versions it is the value with the greatest time, then writer; KV.GET shows all";
+                        + " concurrent versions it has the latest timestamp (the writer breaks ties); KV.GET"
+ + " shows all versions";
     }
 
     private Explanation.Version version(Sibling sibling) {

@@ -137,7 +137,7 @@ final class LedExplanationReport {
 
     private String why() {
         if (valid == null) {
-            return isPaxos ? "no majority of the replicas has shown the same value" : "no replica has shown it";
+            return isPaxos ? "no majority of the replicas has reported the same value" : "no replica has reported the key";
         } else if (!valid.exists()) {
             return "the key does not exist";
         } else if (valid.expiresAt() <= now.toEpochMilli()) {
@@ -148,7 +148,7 @@ final class LedExplanationReport {
         NodeId leader = report.leader();
         return leader != null && report.held().containsKey(leader)
                 ? "the leader has it"
-                : "it is the newest that a replica has";
+                : "it is the newest version on any replica";
     }
 
     /// Compares a replica's row with [#valid]. A row can be newer or older without any fault, because the replicas

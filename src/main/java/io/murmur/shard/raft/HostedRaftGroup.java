@@ -90,8 +90,8 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
 
     private void stopIfRolledBack() {
         if (replica.log().hasLostEntries()) {
-            host.stopRolledBack("the leader of Raft group " + id() + " remembers that this node has acknowledged"
-                    + " entries that its data directory lacks: it was put back to an older state");
+            host.stopRolledBack("the leader of Raft group " + id() + " remembers that this node has acknowledged entries that its data directory lacks:"
+ + " it was rolled back");
         }
     }
 

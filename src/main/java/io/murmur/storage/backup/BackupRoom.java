@@ -51,7 +51,7 @@ public record BackupRoom(Path target, FileStore disk, long neededBytes) {
     public void check() throws IOException {
         // Some network file systems report a total size of 0.
         if (disk.getTotalSpace() > 0 && disk.getUsableSpace() < neededBytes) {
-            throw new IOException("the copy " + target + " was not begun: " + shortage());
+            throw new IOException("the copy " + target + " was not started: " + shortage());
         }
     }
 
@@ -61,7 +61,7 @@ public record BackupRoom(Path target, FileStore disk, long neededBytes) {
         String reason = String.valueOf(failed.getMessage());
         return FileTrouble.isLackOfRoom(failed)
                 ? new IOException(
-                        reason + ". The copy " + target + " was not finished, and what was copied is deleted: "
+                        reason + ". The copy " + target + " was not finished, and the copied files were deleted: "
                                 + shortage(),
                         failed)
                 : failed;

@@ -31,6 +31,6 @@ public final class FileTrouble {
         String message = String.valueOf(failure.getMessage());
         return message.contains("No space left")
                 || message.contains("quota exceeded")
-                || message.contains("the disk has too little room");
+                || message.contains("the disk has too little free space");
     }
 }

@@ -71,7 +71,7 @@ public final class Committer implements AutoCloseable {
     public CompletableFuture<Void> submit(WriteRequest request) {
         StorageFailure reason = ended.get();
         if (reason == null && !waiting.offer(request)) {
-            reason = new StorageFailure("too many writes wait for the disk");
+            reason = new StorageFailure("too many writes are waiting for the disk");
         }
         if (reason != null) {
             request.done().completeExceptionally(reason);
@@ -196,7 +196,7 @@ public final class Committer implements AutoCloseable {
     }
 
     private static void refuseWrites(List<WriteRequest> taken) {
-        StorageFailure full = new StorageFailure("the disk is full: nothing of this write was made");
+        StorageFailure full = new StorageFailure("the disk is full: nothing was written");
         for (WriteRequest request : taken) {
             if (request.operations() == null) {
                 request.done().complete(null);

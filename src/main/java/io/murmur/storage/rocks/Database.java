@@ -113,7 +113,7 @@ public final class Database implements BatchWriter, AutoCloseable {
     private static DBOptions verifyingLogs() {
         Properties properties = new Properties();
         properties.setProperty("track_and_verify_wals_in_manifest", "true");
-        return Objects.requireNonNull(DBOptions.getDBOptionsFromProps(properties), "RocksDB knows the option");
+        return Objects.requireNonNull(DBOptions.getDBOptionsFromProps(properties), "RocksDB must support the option");
     }
 
     private ColumnFamilyOptions familyOptions(Family family, Cache cache, StorageSettings settings) {
@@ -155,7 +155,7 @@ public final class Database implements BatchWriter, AutoCloseable {
         Properties properties = new Properties();
         properties.setProperty("memtable_insert_with_hint_prefix_extractor", "rocksdb.FixedPrefix.18");
         return Objects.requireNonNull(
-                ColumnFamilyOptions.getColumnFamilyOptionsFromProps(properties), "RocksDB knows the option");
+                ColumnFamilyOptions.getColumnFamilyOptionsFromProps(properties), "RocksDB must support the option");
     }
 
     private <T extends AutoCloseable> T own(T closeable) {

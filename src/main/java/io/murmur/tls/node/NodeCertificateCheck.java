@@ -102,7 +102,7 @@ public record NodeCertificateCheck(
         return new Flaw(
                 Flaw.Reason.AUTHORITY,
                 nodes == TlsMode.OFF ? Flaw.Effect.UNKNOWN : effect(),
-                name(certificate) + " does not lead to "
+                name(certificate) + " does not chain to "
                         + (certificate.files().authorities() == null
                                 ? "the authorities of the Java runtime"
                                 : certificate.files().authorities())

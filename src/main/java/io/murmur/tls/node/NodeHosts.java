@@ -47,8 +47,8 @@ public final class NodeHosts {
     public @Nullable String objection(X509Certificate certificate, @Nullable String called) {
         List<String> names = namesIn(certificate);
         if (names.isEmpty()) {
-            return "names no host, so it is not that of a node: issue one with the node's host in murmur.cluster.nodes"
-                    + " as subjectAltName";
+            return "names no host, so it is not a node certificate: issue one with the node's host in"
+ + " murmur.cluster.nodes as subjectAltName";
         }
         String host = called == null ? null : canonical(called);
         if (host != null && hosts.contains(host)) {

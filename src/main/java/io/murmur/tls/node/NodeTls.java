@@ -107,8 +107,8 @@ public final class NodeTls {
             refusals.add(
                     Reason.HANDSHAKE,
                     "A connection " + connection
-                            + " has failed: both nodes need murmur.tls.nodes, and a certificate that leads to"
-                            + " murmur.tls.authorities of the other. The other node's log may say more. Cause: "
+                            + " has failed: both nodes need murmur.tls.nodes, and a certificate that chains to"
+ + " murmur.tls.authorities of the other. The other node's log may say more. Cause: "
                             + cause.getMessage());
         }
     }

@@ -57,8 +57,8 @@ final class NodeTrust extends X509ExtendedTrustManager {
         } catch (CertificateNotYetValidException early) {
             return "is not valid before " + certificate.getNotBefore().toInstant() + ": compare the clocks";
         } catch (CertificateException foreign) {
-            return "does not lead to murmur.tls.authorities of this node: issue one that does, for servers and clients"
-                    + " ("
+            return "does not chain to murmur.tls.authorities of this node: issue one that does, for"
+ + " servers and clients ("
                     + foreign.getMessage() + ")";
         }
         String objection = hosts.objection(certificate, called);

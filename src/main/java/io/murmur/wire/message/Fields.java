@@ -139,7 +139,7 @@ final class Fields {
     static long readEnd(BytesReader in) {
         long end = in.i64();
         if (end < Lifetime.KEPT || end == Lifetime.PLAIN) {
-            throw new MalformedBytes("a value ends at " + end);
+            throw new MalformedBytes("a value expires at " + end);
         }
         return end;
     }

@@ -94,7 +94,7 @@ final class MutationField {
     private static Mutation plain(int flags, @Nullable Value value, BytesReader in) {
         long end = has(flags, HAS_END) ? Fields.readEnd(in) : Lifetime.PLAIN;
         if (value == null && end == Lifetime.KEPT) {
-            throw new MalformedBytes("an expiry does not say when");
+            throw new MalformedBytes("an expiry has no time");
         }
         return Mutation.of(value, end);
     }

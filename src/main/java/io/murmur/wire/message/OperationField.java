@@ -111,7 +111,7 @@ final class OperationField {
             case 0 -> AttemptCount.FIRST;
             case SENT_AGAIN -> AttemptCount.AGAIN;
             case SENT_ONCE -> AttemptCount.ONLY;
-            default -> throw new MalformedBytes("a write says that it is sent again and that it is sent once");
+            default -> throw new MalformedBytes("a write is flagged both as a retry and as never retried");
         };
     }
 
@@ -123,7 +123,7 @@ final class OperationField {
         MutationField.Read what = MutationField.read(flags, in);
         AttemptCount tries = triesOf(flags);
         if (!what.mutation().isOfWholeKey() && tries != AttemptCount.ONLY) {
-            throw new MalformedBytes("an increment, or a change of elements, says that it may be sent again");
+            throw new MalformedBytes("an increment, or a change of elements, is flagged as safe to retry");
         }
         return new Put(key, what.mutation(), what.past(), operation, tries, writeQuorum);
     }

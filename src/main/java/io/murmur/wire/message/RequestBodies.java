@@ -61,7 +61,7 @@ final class RequestBodies {
         VersionVector before = VersionVector.readFrom(in);
         StoredObject change = Fields.readObject(in);
         if (!change.context().dominates(before)) {
-            throw new MalformedBytes("a change has forgotten what was known before: " + before);
+            throw new MalformedBytes("the context of a change does not cover its earlier context: " + before);
         }
         return new MergeChange(routing, key, before, change, Fields.readDots(in));
     }
@@ -86,7 +86,7 @@ final class RequestBodies {
     private static long readEnd(long from, BytesReader in) {
         long to = in.varint();
         if (from <= 0 || to < from) {
-            throw new MalformedBytes("a void reaches from " + from + " to " + to);
+            throw new MalformedBytes("a range of void counters extends from " + from + " to " + to);
         }
         return to;
     }

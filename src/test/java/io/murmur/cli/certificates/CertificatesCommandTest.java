@@ -155,7 +155,7 @@ final class CertificatesCommandTest {
     @Test
     void renewsOnlyWhereItHasBeen() {
         assertEquals(ExitCode.FAILURE, run("--renew"));
-        assertTrue(err.toString().contains("name the --folder that this command has filled"), err::toString);
+        assertTrue(err.toString().contains("set --folder to the directory in which this command created the certificates"), err::toString);
         assertEquals(ExitCode.USAGE, run("--renew", "n0=10.0.0.1"));
     }
 

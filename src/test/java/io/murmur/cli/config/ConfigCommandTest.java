@@ -53,7 +53,7 @@ class ConfigCommandTest {
         String file = write("");
         assertEquals(ExitCode.OK, run(Map.of(), "check", file), err::toString);
         assertEquals(
-                file + " is a good configuration for a",
+                file + " is a valid configuration for a",
                 out.toString().lines().toList().getLast());
     }
 

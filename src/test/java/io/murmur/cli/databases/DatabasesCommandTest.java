@@ -75,7 +75,7 @@ final class DatabasesCommandTest {
         assertEquals(0, run());
         assertTrue(output.startsWith("Clients can select database 0 only."), output);
         assertTrue(output.contains("10.0.0.17") && output.contains("phpredis 6.0.2"), output);
-        assertTrue(output.contains("All keys that exist stay in database 0."), output);
+        assertTrue(output.contains("Existing keys stay in database 0."), output);
         assertFalse(views.getFirst().databases().on());
     }
 
@@ -83,7 +83,7 @@ final class DatabasesCommandTest {
     void switchesThemOn() {
         views.getFirst().databases(OFF);
         assertEquals(0, run("--on"), output);
-        assertTrue(output.contains("are on at all nodes"), output);
+        assertTrue(output.contains("are enabled on all nodes"), output);
         assertTrue(views.getFirst().databases().on());
         assertEquals(0, run(), output);
         assertTrue(output.startsWith("Clients of the plain ports can select databases 0 to 15."), output);

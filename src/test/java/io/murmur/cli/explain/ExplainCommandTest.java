@@ -114,10 +114,10 @@ final class ExplainCommandTest {
         for (String part : List.of(
                 "key \"user:1\", slot 10778, partition 3, replicas ",
                 "namespace default: 3 replicas, 2 for a write, 2 for a read, siblings\n",
-                "A reader is shown \"hello\": it is the only version.\n",
+                "A read returns \"hello\": it is the only version.\n",
                 "b/5: \"hello\", 5 bytes -- shown\n",
-                "  written through b at 1970-01-01T00:00:00Z by its clock, operation ",
-                "  lives at a; has not reached b\n",
+                "  written on b at 1970-01-01T00:00:00Z by its clock, operation ",
+                "  stored on a; has not reached b\n",
                 "  fetched 1970-01-01T00:00:01Z  b up to 5\n",
                 "b        absent")) {
             assertTrue(output.contains(part), () -> part + "\n" + output);
@@ -130,8 +130,8 @@ final class ExplainCommandTest {
         assertEquals(0, run("orders:7"));
         for (String part : List.of(
                 "key \"orders:7\", slot ",
-                "namespace orders: a leads\n",
-                "A reader is shown \"v\": the leader has it.\n",
+                "namespace orders: a is the leader\n",
+                "A read returns \"v\": the leader has it.\n",
                 "a        current  1      0000000000000005  12         -        57\n",
                 "c        absent   -      -                 -          -        57\n",
                 "The replicas differ, and no write explains it")) {
@@ -139,16 +139,16 @@ final class ExplainCommandTest {
         }
         view.know(FakeNodeView.ledKey(Key.of("orders:7"), State.FETCHING));
         assertEquals(1, run("orders:7"));
-        assertTrue(output.contains("c cannot tell: it is fetching\n"), output);
+        assertTrue(output.contains("c cannot report the key: it is fetching\n"), output);
         assertFalse(output.contains("The replicas differ"), output);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        7 7 8 | A reader is shown "v7": a majority of the replicas has it.
-        7 0 0 | A reader is shown nothing: the key does not exist.
-        7 0   | The next read decides what is shown: no majority of the replicas has shown the same value.
-        7     | Reads fail while so few replicas are reachable: no majority
+        7 7 8 | A read returns "v7": a majority of the replicas has it.
+        7 0 0 | A read returns nothing: the key does not exist.
+        7 0   | The next read decides the value: no majority of the replicas has reported the same value.
+        7     | Reads fail because too few replicas are reachable: no majority
         """)
     void showsThePaxosValueThatAMajorityHas(String versions, String outcome) {
         int[] held =
@@ -166,8 +166,8 @@ final class ExplainCommandTest {
         know(List.of(), new Sibling(DOT, 0, OPERATION, null, null, new Amount(42, 5, 0)));
         assertEquals(0, run("user:1"));
         for (String part : List.of(
-                "A reader is shown \"42\": it is the sum of what 1 writer added.\n",
-                "b/5: added 42 in all -- is counted\n")) {
+                "A read returns \"42\": it is the sum of the increments of 1 writer.\n",
+                "b/5: added 42 in total -- included in the sum\n")) {
             assertTrue(output.contains(part), () -> part + "\n" + output);
         }
     }
@@ -179,20 +179,21 @@ final class ExplainCommandTest {
                 new Sibling(DOT, 0, OPERATION, Value.of("rome"), null, new Element(KeyType.HASH, Value.of("city"))));
         assertEquals(0, run("user:1"));
         assertTells(
-                "A reader of a single value is shown nothing: it is a hash of 1 field, the type of its last writer.");
-        assertTells("b/5: field city: \"rome\", 4 bytes -- in place");
+                "A read of a single value returns nothing: it is a hash of 1 field, because the"
+ + " latest write determines the type.");
+        assertTells("b/5: field city: \"rome\", 4 bytes -- visible");
         Value score = Value.ofOwned(new byte[] {0x3F, (byte) 0xF8, 0, 0, 0, 0, 0, 0});
         know(List.of(), new Sibling(DOT, 0, OPERATION, score, null, new Element(KeyType.SORTED_SET, Value.of("ann"))));
         assertEquals(0, run("user:1"));
-        assertTells("it is a sorted set of 1 member, the type of its last writer.");
-        assertTells("b/5: member ann, score 1.5 -- in place");
+        assertTells("it is a sorted set of 1 member, because the latest write determines the type.");
+        assertTells("b/5: member ann, score 1.5 -- visible");
         know(List.of(), new Sibling(DOT, 0, OPERATION, null, null, new Element(KeyType.SET, Value.of("ann"))));
         assertEquals(0, run("user:1"));
-        assertTells("b/5: member ann -- in place");
+        assertTells("b/5: member ann -- visible");
         know(List.of(), new Sibling(DOT, 0, OPERATION, null, null, new Element(KeyType.SET, null)));
         assertEquals(0, run("user:1"));
-        assertTells("A reader is shown nothing: its elements were removed.");
-        assertTells("b/5: removal of elements -- removed what it knew of");
+        assertTells("A read returns nothing: its elements were removed.");
+        assertTells("b/5: removal of elements -- removed the elements that its writer had seen");
     }
 
     @Test
@@ -204,8 +205,8 @@ final class ExplainCommandTest {
         }
         know(List.of(), StoredObject.of(VersionVector.of(new Dot(DOT.actor(), 250)), members));
         assertEquals(0, run("user:1"));
-        assertTells("it is a set of 250 members, the type of its last writer.");
-        assertTells("b/100: member m100 -- in place");
+        assertTells("it is a set of 250 members, because the latest write determines the type.");
+        assertTells("b/100: member m100 -- visible");
         assertTells("and 150 more elements");
         assertFalse(output.contains("member m101"), output);
     }

@@ -76,9 +76,9 @@ final class PlanCommandTest {
 
     @Test
     void printsJustTheSentenceOfARefusal() {
-        plans.fails(new PlanRefused("a holds data already"));
+        plans.fails(new PlanRefused("a already holds data"));
         assertEquals(1, run("join a"));
-        assertEquals("murmur: Not done: a holds data already.\n", output);
+        assertEquals("murmur: Not done: a already holds data.\n", output);
     }
 
     @Test

@@ -164,7 +164,7 @@ final class StatusCommandTest {
             String address = "127.0.0.1:" + redis.getLocalPort();
             assertEquals(1, run(PATIENCE, "--address", address));
             assertTrue(
-                    output.startsWith("! " + address + " gives no status: it does not speak HTTP; " + Address.ADVICE),
+                    output.startsWith("! " + address + " returned no status: it does not speak HTTP; " + Address.ADVICE),
                     output);
             server.join();
         }
@@ -175,7 +175,7 @@ final class StatusCommandTest {
         views.get(0).breakKeys();
         String address = "127.0.0.1:" + ports.get(0);
         assertEquals(1, run(PATIENCE, "--address", address));
-        assertEquals("! " + address + " gives no status: HTTP 500\nNo node gave its status.\n", output);
+        assertEquals("! " + address + " returned no status: HTTP 500\nNo node returned its status.\n", output);
     }
 
     @ParameterizedTest

@@ -123,7 +123,7 @@ final class StatusTextTest {
         b.databases(new NodeStatus.Databases(false, true, List.of(shop, nameless, shop, shop, shop)));
         String text = StatusText.text(picture(told(a), told(b), told(c)));
         assertTrue(
-                text.contains("! phpredis 6.0.2 at 10.0.0.17 selected numbered databases at a, which are off"), text);
+                text.contains("! phpredis 6.0.2 at 10.0.0.17 selected numbered databases at a, which are not enabled"), text);
         assertTrue(text.contains("a program at 10.0.0.18, phpredis 6.0.2 at 10.0.0.17 and 2 more selected"), text);
     }
 

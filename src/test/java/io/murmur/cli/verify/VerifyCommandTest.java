@@ -158,7 +158,7 @@ final class VerifyCommandTest {
         assertEquals(0, run("--range", "3"));
         assertSays("namespaces with a leader: 1 partition, 10 rows compared; agreed 1\n", "All replicas agree.");
         assertEquals(0, run("--range", "3", "--quick"));
-        assertSays("1 partition, only places in the log compared, no rows; agreed 1\n");
+        assertSays("1 partition, only log positions compared, no rows; agreed 1\n");
         view.compare(
                 FakeNodeView.ledPartition(3, true, State.COMPARED), FakeNodeView.ledPartition(4, false, State.SILENT));
         assertEquals(1, run("--range", "3"));

@@ -81,7 +81,7 @@ class BootstrapAdviceTest {
         cluster.deliverAll();
         cluster.startAt("elsewhere", "b", 0xC1, TERMS, BootstrapRecord.blank("b", new NodeId(0xC1)));
         cluster.deliverAll();
-        assertAdvised("a", "two nodes say they are b");
+        assertAdvised("a", "two nodes have the name b");
         assertAdvised("a", "murmur.node.name must be different on every node");
         cluster.stop("elsewhere");
         cluster.start("c", 0xC1, TERMS);
@@ -128,7 +128,7 @@ class BootstrapAdviceTest {
         BootstrapRecord lost = cluster.recordOf("a");
         cluster.start("a", 0xA2, TERMS);
         cluster.settle();
-        assertAdvised("a", "Bring back the data directory 00000000000000a1");
+        assertAdvised("a", "Restore the data directory 00000000000000a1");
         cluster.start("a", 0xA1, TERMS, lost);
         assertAllBelong();
     }
@@ -157,7 +157,7 @@ class BootstrapAdviceTest {
         BootstrapRecord newer = cluster.recordOf("a");
         cluster.start("a", 0xA1, TERMS);
         cluster.settle();
-        assertAdvised("a", "a data directory was put back to an older state; bring back the newer one");
+        assertAdvised("a", "a data directory was rolled back; restore the newer one");
         cluster.start("a", 0xA1, TERMS, newer);
         assertAllBelong();
     }
@@ -174,7 +174,7 @@ class BootstrapAdviceTest {
         BootstrapRecord newer = cluster.recordOf("c");
         cluster.start("c", 0xC1, TERMS, older);
         cluster.settle();
-        assertAdvised("c", "it was put back to an older state; bring back the newer one");
+        assertAdvised("c", "it was rolled back; restore the newer one");
         cluster.start("c", 0xC1, TERMS, newer);
         assertEquals(formed, assertAllBelong());
     }
@@ -185,7 +185,7 @@ class BootstrapAdviceTest {
         BootstrapRecord lost = cluster.recordOf("b");
         cluster.start("b", 0xB2, TERMS);
         cluster.settle();
-        assertAdvised("b", "bring back the data directory 00000000000000b1, or a copy of it");
+        assertAdvised("b", "restore the data directory 00000000000000b1, or a copy of it");
         assertEquals(
                 1,
                 assertInstanceOf(BootstrapStatus.Refused.class, cluster.statusOf("b"))
@@ -208,7 +208,7 @@ class BootstrapAdviceTest {
         cluster.start("c", 0xC2, TERMS);
         cluster.settle();
         assertAdvised("a", "start the nodes of that cluster");
-        assertAdvised("a", "If it is gone for good, empty the data directory of b again");
+        assertAdvised("a", "If it is permanently lost, empty the data directory of b again");
 
         cluster.start("a", 0xA1, TERMS, kept.getFirst());
         cluster.start("c", 0xC1, TERMS, kept.getLast());
@@ -241,7 +241,7 @@ class BootstrapAdviceTest {
         BootstrapRecord ofB = cluster.recordOf("b");
         BootstrapRecord ofC = cluster.recordOf("c");
         cluster.start("c", 0xB1, TERMS, ofB);
-        assertAdvised("c", "give the data directory back to its node, or correct the name");
+        assertAdvised("c", "use this data directory only for its own node, or correct the name");
         cluster.start("c", 0xC1, TERMS, ofC);
         assertEquals(formed, assertAllBelong());
 

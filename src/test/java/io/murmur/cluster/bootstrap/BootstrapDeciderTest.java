@@ -156,7 +156,7 @@ class BootstrapDeciderTest {
         cluster.settle();
         assertInstanceOf(BootstrapPhase.Blank.class, cluster.phaseOf("a"));
         assertTrue(
-                cluster.reasonsOf("a").contains("Bring back the data directory 00000000000000a1"),
+                cluster.reasonsOf("a").contains("Restore the data directory 00000000000000a1"),
                 cluster.reasonsOf("a"));
         assertTrue(cluster.reasonsOf("b").contains("now has the id 00000000000000a2"), cluster.reasonsOf("b"));
     }
@@ -202,11 +202,11 @@ class BootstrapDeciderTest {
         cluster.start("a", 0xA1, BootstrapHarness.terms("a", "b", "c"));
         cluster.tell("a", blank("b", "b", 0xB1, cluster.roundOf("a")));
         cluster.tell("a", asked("b", 0xB7));
-        assertTrue(cluster.reasonsOf("a").contains("two nodes say they are b"), cluster.reasonsOf("a"));
+        assertTrue(cluster.reasonsOf("a").contains("two nodes have the name b"), cluster.reasonsOf("a"));
         cluster.settle();
         assertEquals("", cluster.reasonsOf("a"), "a question, which may be old, is forgotten after two rounds");
         cluster.tell("a", asked("a", 0xA7));
-        assertTrue(cluster.reasonsOf("a").contains("two nodes say they are a"), cluster.reasonsOf("a"));
+        assertTrue(cluster.reasonsOf("a").contains("two nodes have the name a"), cluster.reasonsOf("a"));
     }
 
     private static BootstrapCommand asked(String name, long node) {

@@ -77,7 +77,7 @@ class RefusedMemberAdviceTest {
         a.hear(onDisk(INCARNATION, 20, 500, first));
         a.pass(3_000);
         a.hear(onDisk(INCARNATION, 21, 100, new DataDirectoryStarts.Start(21, 100)));
-        assertAdvised("bring back the newer one, or start it with --accept-loss");
+        assertAdvised("restore the newer one, or start it with --accept-loss");
         assertFalse(a.sees("b"));
         a.hear(
                 isNewerThere
@@ -88,12 +88,12 @@ class RefusedMemberAdviceTest {
 
     @Test
     void aWrongDataDirectoryNameOrAddressIsCorrected() {
-        refuse(Member.CLUSTER, new Introduction("b", new NodeId(1), INCARNATION, 20), "bring back that data directory");
+        refuse(Member.CLUSTER, new Introduction("b", new NodeId(1), INCARNATION, 20), "restore that data directory");
         refuse(Member.CLUSTER, new Introduction("x", new NodeId(1), INCARNATION, 20), "murmur plan lists the members");
         refuse(
                 Member.CLUSTER,
                 new Introduction("c", Member.idOf("b"), INCARNATION, 20),
-                "give it back, or correct murmur.node.name");
+                "use that directory only for its own node, or correct murmur.node.name");
         refuse(new ClusterId(0, 1), Member.peer("b", 20), "correct murmur.cluster.nodes on one of them");
     }
 

@@ -92,7 +92,7 @@ final class OrdersTest {
     @Test
     void refusesToJoinWhoIsUnknownActiveOrAway() {
         assertRefused("n5 has not asked to join yet", change(Kind.JOIN, "n5"));
-        assertRefused("n1 holds data already", change(Kind.JOIN, "n1"));
+        assertRefused("n1 already holds data", change(Kind.JOIN, "n1"));
         cluster.admit("n5");
         cluster.down.add("n5");
         assertRefused("could not fetch its replicas", change(Kind.JOIN, "n5"));
@@ -136,7 +136,7 @@ final class OrdersTest {
         assertRefused(
                 "needs 3 replicas, and 2 nodes would hold data", change(Kind.LEAVE, "n1"), change(Kind.LEAVE, "n2"));
         cluster.down.add("n1");
-        assertRefused("say --lost", change(Kind.LEAVE, "n1"));
+        assertRefused("add --lost", change(Kind.LEAVE, "n1"));
     }
 
     @Test
@@ -181,7 +181,7 @@ final class OrdersTest {
         List<Integer> places = cluster.map().partitionsOf(cluster.member("n1").node());
         cluster.admit("n5");
         cluster.down.add("n1");
-        assertRefused("n2 holds data already", new Change(Kind.REPLACE, "n1", "n2"));
+        assertRefused("n2 already holds data", new Change(Kind.REPLACE, "n1", "n2"));
         cluster.carryOut(new Change(Kind.REPLACE, "n1", "n5"));
         assertEquals(places, cluster.map().partitionsOf(cluster.member("n5").node()));
     }
@@ -316,7 +316,7 @@ final class OrdersTest {
     void refusesToAbortWhileALostNodeHasReplicas() {
         cluster.down.add("n1");
         cluster.commit(change(Kind.LOSE, "n1"));
-        assertRefused("n1 is lost for good", () -> cluster.order(Orders::abort));
+        assertRefused("n1 is permanently lost", () -> cluster.order(Orders::abort));
     }
 
     @Test
@@ -366,11 +366,11 @@ final class OrdersTest {
                 .contains("another change: replicas 1"));
         three.order(Orders::commit);
         PlanRefused running = assertThrows(PlanRefused.class, () -> Orders.requireNoPlan(three.formed()));
-        assertTrue(String.valueOf(running.getMessage()).contains("this one does: replicas 1"));
+        assertTrue(String.valueOf(running.getMessage()).contains("this plan is running: replicas 1"));
 
         three.settle();
         three.admit(three.applicant("n4", true));
         PlanRefused joining = assertThrows(PlanRefused.class, () -> three.draft(new Change(Kind.JOIN, "n4", "")));
-        assertTrue(String.valueOf(joining.getMessage()).contains("gets its share by the plan that runs"));
+        assertTrue(String.valueOf(joining.getMessage()).contains("gets its share from the running plan"));
     }
 }

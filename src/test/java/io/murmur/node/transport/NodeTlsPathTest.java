@@ -168,7 +168,7 @@ final class NodeTlsPathTest {
         restart(2, "optional", authority.issue("alice"));
         assertKeptOut("of a client", "The certificate of CN=alice names no host");
         restart(2, "optional", new TlsFiles(foreign.certificate(), foreign.key(), ofNodes.authorities()));
-        assertKeptOut("of another authority", "The certificate of CN=foreign does not lead to murmur.tls.authorities");
+        assertKeptOut("of another authority", "The certificate of CN=foreign does not chain to murmur.tls.authorities");
 
         restart(2, "required", ofNodes);
         awaitReady();

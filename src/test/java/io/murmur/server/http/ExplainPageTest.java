@@ -172,7 +172,7 @@ final class ExplainPageTest {
         Value empty = Value.ofOwned(RedisForm.write(HyperLogLog.EMPTY));
         assertEquals(List.of("shown", "is united"), fatesWithHyperLogLogAddition(sibling(OF_A, 1_000, empty)));
         assertEquals(
-                "it is the only version, with what 1 addition saw", explained().why());
+                "it is the only version, with the elements of 1 addition", explained().why());
     }
 
     @Test
@@ -228,7 +228,7 @@ final class ExplainPageTest {
         Explanation explained = explained();
         assertEquals("hash", explained.type());
         assertNull(explained.shown());
-        assertEquals("it is a hash of 2 fields, the type of its last writer", explained.why());
+        assertEquals("it is a hash of 2 fields, because the latest write determines the type", explained.why());
         assertEquals(
                 List.of(
                         "field city/a later write of it is in place/rome",
@@ -269,7 +269,7 @@ final class ExplainPageTest {
         StoredObject set = StoredObject.of(VersionVector.of(dots.getLast()), members);
         view.know(report(shown(0, set), shown(1, set), shown(2, StoredObject.ABSENT, dots.toArray(Dot[]::new))));
         Explanation explained = explained();
-        assertEquals("it is a set of 5000 members, the type of its last writer", explained.why());
+        assertEquals("it is a set of 5000 members, because the latest write determines the type", explained.why());
         assertEquals(100, explained.versions().size());
         assertEquals(4_900, explained.more());
         List<String> lost = explained.replicas().getLast().lost();

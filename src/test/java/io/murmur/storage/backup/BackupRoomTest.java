@@ -115,8 +115,8 @@ class BackupRoomTest {
                 .getMessage());
         assertEquals(
                 "the copy " + folder
-                        + " was not begun: it needs 50.0 MiB, and its disk (/backup (/dev/sdb1)) has 49.0"
-                        + " MiB free. Free some space, or name a directory on another disk",
+                        + " was not started: it needs 50.0 MiB, and its disk (/backup (/dev/sdb1)) has 49.0"
+ + " MiB free. Free some space, or name a directory on another disk",
                 sentence);
     }
 
@@ -125,7 +125,7 @@ class BackupRoomTest {
         IOException full = new FileSystemException("/backup/n1/db/000008.sst", null, "No space left on device");
         String sentence = String.valueOf(on(100 * MEBI, 10 * MEBI).explain(full).getMessage());
         assertTrue(sentence.startsWith("/backup/n1/db/000008.sst: No space left on device. The copy"), sentence);
-        assertTrue(sentence.contains("what was copied is deleted: it needs 50.0 MiB"), sentence);
+        assertTrue(sentence.contains("the copied files were deleted: it needs 50.0 MiB"), sentence);
         IOException other = new FileSystemException("/backup/n1/db/000008.sst", null, "Input/output error");
         assertSame(other, on(100 * MEBI, 10 * MEBI).explain(other));
     }

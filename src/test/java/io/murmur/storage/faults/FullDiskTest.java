@@ -122,7 +122,7 @@ class FullDiskTest {
     private static void assertRefused(CompletableFuture<Void> write) {
         var failed = assertThrows(CompletionException.class, write::join);
         String sentence = failed.toString();
-        assertTrue(sentence.contains("the disk is full: nothing of this write was made"), sentence);
+        assertTrue(sentence.contains("the disk is full: nothing was written"), sentence);
     }
 
     private static void assertHolds(DataDirectory dataDirectory, long last) throws IOException {

@@ -164,7 +164,7 @@ class CommitterTest {
         for (int i = 0; i < 64; i++) {
             var _ = committer.submit(request());
         }
-        assertTrue(failureOf(committer.submit(request())).toString().contains("too many writes wait"));
+        assertTrue(failureOf(committer.submit(request())).toString().contains("too many writes are waiting"));
         writer.release(100);
         committer.start();
     }

@@ -104,7 +104,7 @@ final class NodeCertificateCheckTest {
         openssl.authority("foreign");
         openssl.issue("other", "foreign", NAMES);
         use("other");
-        assertRefused(certificates, Flaw.Reason.AUTHORITY, "does not lead to " + folder.resolve("authorities.pem"));
+        assertRefused(certificates, Flaw.Reason.AUTHORITY, "does not chain to " + folder.resolve("authorities.pem"));
         use("renewed");
         assertRefused(certificates, Flaw.Reason.AUTHORITY, "add the certificate of CN=between");
         use("renewed", "root", "between");
@@ -130,7 +130,7 @@ final class NodeCertificateCheckTest {
         Certificates certificates = load(TlsMode.REQUIRED);
         openssl.issue("next", "root", NAMES);
         copy("next.pem", "own.pem");
-        assertRefused(certificates, Flaw.Reason.FILES, "own.key does not fit the certificate");
+        assertRefused(certificates, Flaw.Reason.FILES, "own.key does not match the certificate");
         copy("next.key", "own.key");
         assertTaken(certificates);
         later = Duration.ofDays(-1);
@@ -153,7 +153,7 @@ final class NodeCertificateCheckTest {
         assertTaken(certificates);
 
         copy("root.pem", "authorities.pem");
-        assertRefused(certificates, Flaw.Reason.AUTHORITY, "does not lead to");
+        assertRefused(certificates, Flaw.Reason.AUTHORITY, "does not chain to");
         // Both at once, as a secret of Kubernetes changes.
         use("node");
         assertTaken(certificates);

@@ -101,7 +101,7 @@ final class NodeTrustTest {
         assertTrue(refusal(expired).startsWith("The certificate of CN=old expired at "));
         TestCertificates other = new TestCertificates(Files.createDirectory(folder.resolve("other")));
         assertTrue(
-                refusal(read(other.issue("foreign", "10.0.0.3"))).contains("does not lead to murmur.tls.authorities"));
+                refusal(read(other.issue("foreign", "10.0.0.3"))).contains("does not chain to murmur.tls.authorities"));
         assertTrue(refusal(issue()).contains("names no host"));
         assertEquals(
                 3,

@@ -79,7 +79,7 @@ public record ClusterTerms(List<String> nodes, List<String> leftOut, int replica
             if (name.isBlank() || name.length() > NAME_MAX) {
                 return key + " has the name \"" + name + "\"; names have 1 to " + NAME_MAX + " characters";
             } else if (at > 0 && name.equals(names.get(at - 1))) {
-                return key + " is " + names + "; it names " + name + " twice, but each name must be there once";
+                return key + " is " + names + "; it names " + name + " twice, but each name must be unique";
             }
         }
         return null;

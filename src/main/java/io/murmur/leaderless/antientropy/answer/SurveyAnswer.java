@@ -84,6 +84,6 @@ public sealed interface SurveyAnswer {
                     .sorted(Comparator.comparingInt(Missing::partition))
                     .toList());
         }
-        throw new InvariantViolation("only answers to one survey can be joined");
+        throw new InvariantViolation("only replies to the same survey can be combined");
     }
 }

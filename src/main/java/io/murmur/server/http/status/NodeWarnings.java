@@ -46,8 +46,8 @@ public final class NodeWarnings {
 
     private void kept(NodeStatus status) {
         if (status.keys().kept() > 0) {
-            found.add(status.node().name() + " keeps " + status.keys().kept() + " keys for replicas that it could not"
-                    + " reach; it hands them over when enough of those replicas are back");
+            found.add(status.node().name() + " keeps " + status.keys().kept() + " keys for replicas that it could not reach; it hands them off when enough of those"
+ + " replicas are reachable again");
         }
     }
 
@@ -97,7 +97,7 @@ public final class NodeWarnings {
         if (integrity != null && integrity.behindSeconds() > BEHIND_SECONDS) {
             found.add("other replicas have not fetched passive writes of "
                     + status.node().name() + " for " + Texts.span(integrity.behindSeconds())
-                    + ": they are on its disk alone");
+                    + ": they are only on its disk");
         }
     }
 
@@ -106,7 +106,7 @@ public final class NodeWarnings {
         if (databases != null && !databases.on() && !databases.refused().isEmpty()) {
             found.add(Texts.and(programs(databases.refused()))
                     + " selected numbered databases at " + status.node().name()
-                    + ", which are off, and probably work in database 0; murmur databases says what to do");
+                    + ", which are not enabled, and probably use database 0; murmur databases says what to do");
         }
     }
 

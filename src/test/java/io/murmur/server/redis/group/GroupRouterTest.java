@@ -203,7 +203,7 @@ final class GroupRouterTest {
         String script = "redis.call('select', ARGV[1]); return redis.call('set', KEYS[1], ARGV[1])";
         server.databases(false);
         String refusal = client.ask("SELECT", "1");
-        assertTrue(refusal.contains("until its operator switches the others on"), refusal);
+        assertTrue(refusal.contains("until its operator enables the others"), refusal);
         String inScript = client.ask("EVAL", script, "1", "raft:a", "1");
         assertTrue(inScript.startsWith(refusal), inScript);
         assertEquals("OK", client.ask("EVAL", script, "1", "raft:a", "0"));

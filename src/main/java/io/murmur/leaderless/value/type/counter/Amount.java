@@ -28,8 +28,8 @@ public record Amount(long total, long since, long sinceMillis) implements Runnin
         return new PartWords(
                 "added in all",
                 "writer",
-                "the sum of what %s added",
-                "what %s added",
+                "the sum of the increments of %s",
+                "the increments of %s",
                 "is counted",
                 "hidden: the value is no number");
     }

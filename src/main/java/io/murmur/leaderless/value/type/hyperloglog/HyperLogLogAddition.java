@@ -55,7 +55,7 @@ public record HyperLogLogAddition(HyperLogLog seen) implements Part {
                 "seen, about " + seen.estimate(),
                 "addition",
                 "the union of %s",
-                "what %s saw",
+                "the elements of %s",
                 "is united",
                 "hidden: the value is no HyperLogLog");
     }
