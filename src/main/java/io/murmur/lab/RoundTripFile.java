@@ -1,6 +1,6 @@
 package io.murmur.lab;
 
-import io.murmur.tool.ByteOrderMark;
+import io.murmur.bytes.ByteOrderMark;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.storage.failure.FileTrouble;

@@ -1,6 +1,6 @@
 package io.murmur.backup.archive;
 
-import io.murmur.tool.ByteOrderMark;
+import io.murmur.bytes.ByteOrderMark;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.murmur.cli.command;
 
+import io.murmur.bytes.ByteOrderMark;
 import io.murmur.tool.Address;
-import io.murmur.tool.ByteOrderMark;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.NodeHttp;

@@ -57,7 +57,7 @@ final class Modules {
         leaderless("leaderless.audit", "leaderless.antientropy");
         leaderless("leaderless.outage");
 
-        module("tls");
+        module("tls", "bytes");
         module("storage", ANY_CORE, "engine", "consensus");
         module("log", "machine");
         module("wire", ANY_CORE);
@@ -162,6 +162,7 @@ final class Modules {
         module(
                 "lab",
                 "tool",
+                "bytes",
                 "machine",
                 "machine.trace",
                 "resp",

@@ -1,6 +1,6 @@
 package io.murmur.backup.archive.store;
 
-import io.murmur.tool.ByteOrderMark;
+import io.murmur.bytes.ByteOrderMark;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.murmur.tool;
+package io.murmur.bytes;
 
 import java.nio.charset.StandardCharsets;
 
