@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/// What is written about refusals.
+/// Tests the log lines that report refused logins and commands.
 class AuditTest {
 
     private final AtomicLong millis = new AtomicLong();

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 
-/// Users that last as long as the test.
+/// Creates [Users] that are not persisted, for tests.
 public final class TestUsers {
 
     private static final Store NOWHERE = new Store() {
@@ -27,7 +27,7 @@ public final class TestUsers {
 
     private TestUsers() {}
 
-    /// The users of a node with this configuration.
+    /// Returns the users of a node that has the given users in its configuration.
     public static Users of(List<ConfiguredUser> configured) throws IOException {
         return new Users(configured, NOWHERE, new NodeId(1), InstantSource.system());
     }

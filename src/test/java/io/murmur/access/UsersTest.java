@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// The users of a node, with a store in memory.
+/// Tests how a node stores, changes and authenticates its users. The store is in memory.
 class UsersTest {
 
     private static final class MemoryStore implements Store {
@@ -107,7 +107,7 @@ class UsersTest {
         assertNull(logIn(users, "ann", "secret"));
     }
 
-    /// A thousand clients that come back at once must not wait for a thousand hashes.
+    /// When a thousand clients reconnect at once, they must not wait for a thousand password hashes.
     @Test
     void recognisesAPasswordThatWasRight() throws Exception {
         Users users = users();

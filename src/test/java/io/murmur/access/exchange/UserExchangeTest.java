@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/// What a node asks before it accepts clients, and what it sends to whom. Faults are in `UserSimulationTest`.
+/// Tests which requests a node sends before it accepts clients, and which users it sends to other nodes.
+/// `UserSimulationTest` covers failures.
 final class UserExchangeTest {
 
     private static final NodeId ANT = new NodeId(1);

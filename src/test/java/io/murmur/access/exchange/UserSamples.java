@@ -8,14 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Random;
 
-/// Messages about users for tests: fixed samples for golden files, and random messages.
+/// Provides messages of the user exchange for tests: fixed samples for golden files, and random messages.
 public final class UserSamples {
 
     private static final long CORRELATION = 0x0123_4567_89AB_CDE0L;
 
     private UserSamples() {}
 
-    /// The fixed samples by the names of their golden files.
+    /// Returns the fixed samples, keyed by the names of their golden files.
     public static Map<String, Message> golden() {
         UserTable users = UserTable.EMPTY
                 .with("alice", new UserRecord("on ~app:* &* -@all +@read", 1_700_000_000_000L, new NodeId(0x11)))
@@ -27,7 +27,7 @@ public final class UserSamples {
         return named;
     }
 
-    /// A random message of a random type.
+    /// Returns a random message of a random type.
     public static Message next(Random random) {
         if (random.nextBoolean()) {
             return new UserMessage.Compare(random.nextLong(), random.nextLong());

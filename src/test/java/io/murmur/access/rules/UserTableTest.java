@@ -12,10 +12,11 @@ import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// Tables of users merge to the same one in any order.
+/// Tests that merging user tables gives the same result in any order.
 class UserTableTest {
 
-    /// Few names, times, nodes and texts, so that many changes meet and some tie.
+    /// Returns a random table. It uses few names, times, nodes and texts, so that many changes conflict and some
+    /// tie.
     private static UserTable random(Random random) {
         UserTable table = UserTable.EMPTY;
         for (int i = random.nextInt(6); i > 0; i--) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Parsing and printing rules, and what they allow.
+/// Tests how ACL rules are parsed and printed, and which commands they allow.
 class UserTest {
 
     private static CommandTable table;
@@ -99,8 +99,8 @@ class UserTest {
         assertTrue(User.of("t", word).text().endsWith(word));
     }
 
-    /// Whatever words are applied, the printed text makes the same user again, and printing takes no more than each
-    /// name once.
+    /// After any sequence of rules, parsing the printed text must give the same user. The text must contain each
+    /// name at most once.
     @Test
     void parsesWhatItPrints() {
         List<String> words = new ArrayList<>(List.of(
@@ -118,7 +118,8 @@ class UserTest {
                 try {
                     editor.apply(word);
                 } catch (MalformedBytes _) {
-                    // A pattern behind "all", or a password that is not there: the user stays as it was.
+                    // The rule adds a pattern after "all", or removes a password that does not exist. The user is
+                    // unchanged.
                 }
             }
             User user = editor.user();
