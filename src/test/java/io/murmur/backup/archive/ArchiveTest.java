@@ -59,7 +59,7 @@ final class ArchiveTest {
         assertEquals(keys, Backups.read(open(), written.name()));
     }
 
-    /// Long enough for every part to be rewritten in full.
+    /// Writes enough backups that every part is rewritten in full.
     @Test
     void laterBackupsAreSmallAndBringNoDeletedKeyBack() throws IOException {
         Archive archive = open();
@@ -120,7 +120,7 @@ final class ArchiveTest {
                     part.add(key);
                 }
             }
-            // This shifts all bytes, so no chunk would be the same again.
+            // Removing the first key shifts all bytes, so no chunk would have the same content again.
             keys.pollFirstEntry();
         }
         for (int share : List.of(5, 100)) {

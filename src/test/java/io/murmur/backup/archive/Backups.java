@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Writes and reads backups of made-up keys.
+/// Writes and reads backups of generated keys.
 public final class Backups {
 
     public static final ClusterState STATE = new ClusterState(
@@ -30,7 +30,7 @@ public final class Backups {
 
     private Backups() {}
 
-    /// Keys with values that do not compress.
+    /// Returns keys whose values cannot be compressed.
     public static NavigableMap<Key, DumpedKey> keys(int count, int valueBytes) {
         Random random = new Random(count);
         NavigableMap<Key, DumpedKey> keys = new TreeMap<>();
@@ -53,7 +53,7 @@ public final class Backups {
         }
     }
 
-    /// Writes the first `written` of all partitions.
+    /// Writes only the first `written` partitions, out of `partitions`.
     static void writeParts(BackupWriter writer, SortedMap<Key, DumpedKey> keys, int partitions, int written)
             throws IOException {
         Map<Integer, List<DumpedKey>> parts = keys.values().stream()

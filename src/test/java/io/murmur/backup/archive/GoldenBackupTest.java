@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Reads two backups in format 1, of which the second is a layer on the first. The files must never change.
+/// Reads two backups in format 1. The second backup is a layer on top of the first. The files must never change.
 final class GoldenBackupTest {
 
     private static final Path GOLDEN = Path.of("src/test/resources/golden/online-backup");

@@ -1,4 +1,4 @@
-/// Tests of the stored form of backups.
+/// Tests of the storage format of backups.
 @NullMarked
 package io.murmur.backup.archive;
 

@@ -31,14 +31,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Reads a node whose keys change, and whose cuts are lost, while they are read.
+/// Tests reading the keys of a node while the keys change and the node drops its consistent cuts.
 @Execution(ExecutionMode.CONCURRENT)
 final class ClusterReaderTest {
 
-    /// More than one page of a cut, and of a listing.
+    /// A number of keys that exceeds one page of a cut and one page of a key listing.
     private static final int KEYS = 1_300;
 
-    /// Passes keys on, and does something when the first one of the default namespace arrives.
+    /// A sink that forwards keys, and runs an action when the first key of the default namespace arrives.
     private static final class Disturbing implements KeySink {
         private final KeySink next;
         private final Callable<?> disturbance;
@@ -140,7 +140,7 @@ final class ClusterReaderTest {
                 .toList());
     }
 
-    /// A leader keeps four cuts.
+    /// Makes the leader drop the reader's cut. A leader keeps only four cuts.
     private static Reply displaceCut(TargetSession client) throws CommandFailed, InterruptedException {
         long group = Layout.of(client.require(0, "KV.BACKUP", "LAYOUT"))
                 .namespaces()
@@ -158,7 +158,7 @@ final class ClusterReaderTest {
         return new ClusterReader(cluster, new Pace(0, new ProgressLine(new PrintWriter(new StringWriter()), false)));
     }
 
-    /// Returns how often the file was rewound.
+    /// Exports the keys to a file, and returns how many times the file was rewound.
     private int export(TargetCluster cluster, String name, Callable<?> disturbance) throws Exception {
         Path path = Files.createDirectory(folder.resolve(name)).resolve("dump.rdb");
         try (ClusterReader reader = readerOf(cluster);

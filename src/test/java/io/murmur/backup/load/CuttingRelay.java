@@ -7,7 +7,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Forwards connections to a port of this machine, and can end one in place of delivering replies.
+/// A proxy that forwards connections to a local port. It can close a connection instead of delivering replies.
 public final class CuttingRelay implements AutoCloseable {
 
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -23,7 +23,8 @@ public final class CuttingRelay implements AutoCloseable {
         return listener.getLocalPort();
     }
 
-    /// Ends a connection at the next read of replies, and then after so many reads and one more each time.
+    /// Closes a connection at the next read of replies. After that, closes one at intervals that start at `count`
+    /// reads and grow by one read each time.
     public void cutEvery(int count) {
         every = count;
         readsLeft.set(1);
@@ -62,7 +63,7 @@ public final class CuttingRelay implements AutoCloseable {
                 to.getOutputStream().write(buffer, 0, count);
             }
         } catch (IOException _) {
-            // The other direction has ended the connection.
+            // The thread for the other direction has closed the connection.
         }
     }
 

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class KeyLoaderTest {
 
     private static final long FAR = 4_000_000_000_000L;
-    /// So many elements of 500 bytes exceed the limit of a value.
+    /// A number of 500-byte elements that exceeds the size limit of a value.
     private static final int MANY = 2_500;
 
     private TargetNode node;
@@ -214,7 +214,7 @@ final class KeyLoaderTest {
 
         assertEquals(Set.of(ExistingKeys.State.EQUAL), Set.copyOf(new ExistingKeys(cluster, session).compare(keys)));
 
-        // The changes of clients are reported, and are not taken for an interrupted load.
+        // The loader reports changes by clients, and does not mistake them for an interrupted load.
         session.require(2, "RPOP", "large-list");
         session.require(0, "HSET", "large-hash", element(MANY - 1), "other");
         session.require(0, "PERSIST", "active:large-set");
@@ -235,7 +235,8 @@ final class KeyLoaderTest {
         assertEquals(Reply.number(MANY - 1), session.send(2, "LLEN", "large-list"));
     }
 
-    /// Loads a key as a user who may neither send one of the commands nor clean up, which ends the load there.
+    /// Interrupts the load of a key at `command`. The load runs as a user that may neither send this command nor
+    /// clean up.
     private void interruptAt(String command, DumpedKey key) throws Exception {
         session.require(
                 0, "ACL", "SETUSER", "until-" + command, "on", ">secret", "allkeys", "+@all", "-del", "-" + command);

@@ -15,8 +15,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/// A cluster of one node in this process, for tests that load keys. The default namespace is `raft`; the others are
-/// `spread`, `paxos` and `active`. A value can have 1 MiB.
+/// A single-node cluster in this process, for tests that load keys. The default namespace uses `raft`. The other
+/// namespaces are `spread`, `paxos` and `active`. The maximum size of a value is 1 MiB.
 public final class TargetNode implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -52,12 +52,12 @@ public final class TargetNode implements AutoCloseable {
         return node.view().singlePort();
     }
 
-    /// The argument of `--address`.
+    /// Returns the value to pass to `--address`.
     public String address() {
         return "127.0.0.1:" + node.httpPort();
     }
 
-    /// The cluster as seen through a port that leads to [#plainPort].
+    /// Returns the cluster, accessed through `port`, which must be [#plainPort] or forward to it.
     public TargetCluster cluster(int port) throws CommandFailed, InterruptedException {
         return TargetCluster.at(new Address("127.0.0.1", port), RedisLogin.NONE, PATIENCE, Key.DATABASES);
     }

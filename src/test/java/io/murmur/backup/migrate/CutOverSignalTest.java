@@ -9,7 +9,7 @@ import java.io.PipedOutputStream;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/// The cut-over stops the writes of Redis, so it must not begin by accident.
+/// Tests that the cut-over does not begin by accident. This matters because the cut-over stops writes to Redis.
 final class CutOverSignalTest {
 
     @Test

@@ -27,12 +27,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The server gives prepared replies. `load-tests/run backup-s3` uses a real one.
+/// Tests the S3 client against a fake server that sends prepared replies. `load-tests/run backup-s3` uses a real
+/// server.
 final class S3StoreTest {
 
     private static final S3Credentials CREDENTIALS = new S3Credentials("id", "secret", null);
 
-    /// Status 0 closes the connection, and status 1 sends half of a reply and then nothing.
+    /// A prepared reply. With status 0, the server closes the connection. With status 1, it sends half of a reply
+    /// and then stalls.
     private record Prepared(int status, String body) {}
 
     private final Queue<Prepared> replies = new ConcurrentLinkedQueue<>();
@@ -83,7 +85,7 @@ final class S3StoreTest {
         replies.add(new Prepared(status, "<Error><Code>" + code + "</Code></Error>"));
     }
 
-    /// The example "Get Bucket (List Objects)" of Amazon's specification.
+    /// Uses the example "Get Bucket (List Objects)" from Amazon's specification.
     @Test
     void signsAsSpecified() {
         S3Credentials example = new S3Credentials("EXAMPLE", "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY", null);

@@ -1,4 +1,4 @@
-/// Tests of the S3 client against a stand-in on this machine.
+/// Tests of the S3 client against a local fake server.
 @NullMarked
 package io.murmur.backup.archive.store;
 
