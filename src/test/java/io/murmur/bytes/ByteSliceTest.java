@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import org.junit.jupiter.api.Test;
 
-/// Slices of byte arrays.
+/// Tests comparing, copying and reading slices of byte arrays.
 class ByteSliceTest {
 
     private static final byte[] BYTES = {1, 2, 3, 4, 5, 6};

@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// A writer refers to long arrays instead of copying them. The written bytes must be the same.
+/// Tests that a writer produces the same bytes whether it references long arrays or copies them.
 class BytesWriterTest {
 
     private static final int LONG = 64 * 1024;
 
     private final Random random = new Random(31);
 
-    /// The same writes to a writer that shares arrays, and to one that copies them.
+    /// Two writers that receive the same writes. One shares arrays, and the other copies them.
     private record Pair(BytesWriter sharing, BytesWriter copying) {
 
         private Pair() {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/// Hashes that all nodes must compute alike, compared with published values.
+/// Compares hash functions with published values. All nodes must compute the same hashes.
 class HashesTest {
 
     private static long xxHash(String text, long seed) {
