@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// `murmur dev` as a process. Its nodes are processes that imitate a node.
+/// Runs `murmur dev` as a process. The processes that it starts are fake nodes.
 @Execution(ExecutionMode.CONCURRENT)
 final class DevProcessTest {
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
-/// Output and exit codes of commands that start nothing.
+/// Tests the output and exit codes of commands that start no node.
 final class MainTest {
 
     private final StringWriter out = new StringWriter();

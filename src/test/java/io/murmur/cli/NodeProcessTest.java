@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// `murmur node` as a process: its output and its exit codes.
+/// Runs `murmur node` as a process, and checks its output and exit codes.
 @Execution(ExecutionMode.CONCURRENT)
 final class NodeProcessTest {
 
@@ -57,7 +57,8 @@ final class NodeProcessTest {
         }
     }
 
-    /// A service starts a node again unless its exit code is 2 or 3. Somebody may be renewing its certificate.
+    /// The service manager restarts a node unless its exit code is 2 or 3. A restart can help here, because an
+    /// operator may be renewing the certificate.
     @Test
     void isStartedAgainWhenItsCertificateCannotBeRead() throws Exception {
         Path config = config("murmur.tls { clients = required, certificate = n.pem, key = n-key.pem }");

@@ -13,10 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 
-/// Imitates a node: it answers at `/health/ready` and stops when asked to.
+/// A fake node that serves `/health/ready` and stops on request.
 ///
-/// It reports `forming` to the first request and `ready` to later ones. If its data directory has a file
-/// `refuse`, it refuses to start without `--accept-loss`.
+/// It reports `forming` to the first request and `ready` to later requests. If its data directory contains a file
+/// named `refuse`, it refuses to start without `--accept-loss`.
 final class PretendedNode implements RunningNode {
 
     private static final String FORMING = "{\"ready\":false,\"state\":\"forming\",\"detail\":\"waits for others\"}";

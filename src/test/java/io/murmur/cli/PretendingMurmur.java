@@ -1,6 +1,6 @@
 package io.murmur.cli;
 
-/// The program `murmur` with imitated nodes.
+/// The `murmur` program with fake nodes in place of real ones.
 public final class PretendingMurmur {
 
     private PretendingMurmur() {}

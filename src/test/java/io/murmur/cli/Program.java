@@ -7,7 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A running [PretendingMurmur], whose output and errors are one stream. [#close] kills it.
+/// A running [PretendingMurmur] process. Its standard output and standard error are merged. [#close] kills the
+/// process.
 final class Program implements AutoCloseable {
 
     private final Process process;
@@ -53,7 +54,7 @@ final class Program implements AutoCloseable {
         return read.toString();
     }
 
-    /// Sends SIGTERM. It uses the process handle, since [Process#destroy] would close the output, too.
+    /// Sends SIGTERM. Uses the process handle, because [Process#destroy] would also close the output.
     void terminate() {
         process.toHandle().destroy();
     }

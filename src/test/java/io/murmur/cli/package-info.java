@@ -1,4 +1,4 @@
-/// Tests of the command line as a whole, and a program like `murmur` with imitated nodes.
+/// Tests of the command line as a whole, and a variant of the `murmur` program with fake nodes.
 @NullMarked
 package io.murmur.cli;
 

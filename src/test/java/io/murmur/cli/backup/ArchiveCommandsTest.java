@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/// Tests `backup list`, `backup verify` and `backup prune`, and the options that stand for these commands.
+/// Tests `backup list`, `backup verify` and `backup prune`, and the equivalent options.
 final class ArchiveCommandsTest {
 
     @TempDir

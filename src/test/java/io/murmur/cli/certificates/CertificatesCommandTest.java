@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
+/// Tests how `murmur certificates` creates and renews certificates.
 final class CertificatesCommandTest {
 
     @TempDir
@@ -128,7 +129,8 @@ final class CertificatesCommandTest {
                 List.of(folder.resolve("tls/alice.pem"), folder.resolve("tls/n0.pem")), List.copyOf(changed.keySet()));
     }
 
-    /// Old and new certificates of nodes fit the old and the new certificate of their authority, as OpenSSL sees it.
+    /// OpenSSL must accept both the old and the new node certificates with both the old and the new certificate of
+    /// the authority.
     @Test
     void renewsAnAuthorityWithoutAnInterruption() throws Exception {
         Path tls = Files.createDirectory(folder.resolve("tls"));
@@ -159,7 +161,7 @@ final class CertificatesCommandTest {
         assertEquals(ExitCode.USAGE, run("--renew", "n0=10.0.0.1"));
     }
 
-    /// The keys of the nodes are on their machines only.
+    /// The private keys of the nodes exist only on the nodes' machines.
     @Test
     void renewsWithoutTheKeysOfNodes() throws Exception {
         run("n0=10.0.0.1");

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/// How commands log in at a node that asks for a password.
+/// Tests how commands log in to a node that requires a password.
 final class LoginOptionsTest {
 
     private static final String PASSWORD = "sésame: open";
@@ -59,7 +59,7 @@ final class LoginOptionsTest {
         for (int node = 0; node < 3; node++) {
             view.see(node, true, 5_000, "up", address);
         }
-        // The first exchange of a process can take longer than commands wait for an answer.
+        // The first HTTP request of a process can take longer than the timeout of the commands.
         try (HttpClient client = NodeHttp.anonymous(null).client(Duration.ofMinutes(1))) {
             client.send(
                     NodeHttp.anonymous(null)
@@ -107,7 +107,7 @@ final class LoginOptionsTest {
                 () -> output);
     }
 
-    /// What a command does on the machine of a node, or in its pod, when nothing is said.
+    /// Covers a command that runs on a node's machine, or in its pod, and is given no address.
     @Test
     void findsTheNodeOfThisMachine() throws Exception {
         Path installed = configuration(Address.parse(address).port());
@@ -159,7 +159,7 @@ final class LoginOptionsTest {
         }
     }
 
-    /// Each command that asks nodes says what a refusal asks for.
+    /// Every command that contacts nodes must explain what to do when a node refuses the login.
     @Test
     void tellsARefusalFromANodeThatIsNotThere() throws IOException {
         Path config = Files.writeString(

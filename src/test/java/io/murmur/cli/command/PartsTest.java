@@ -13,7 +13,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.TypeConversionException;
 
-/// Parsing and formatting of addresses, paths, durations and numbers.
+/// Tests parsing and formatting of addresses, paths, durations and numbers.
 final class PartsTest {
 
     @Test

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
+/// Tests `murmur config check` and `murmur config print`.
 class ConfigCommandTest {
 
     @TempDir
@@ -29,7 +30,7 @@ class ConfigCommandTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
 
-    /// Who runs the node; null for the one who runs the test.
+    /// The user that runs the node, or null for the user that runs the test.
     private @Nullable ServiceUser user;
 
     private int run(Map<String, String> environment, String... arguments) {
@@ -67,7 +68,7 @@ class ConfigCommandTest {
                 "murmur { node { name = d, host = \"127.0.0.1\" }, ports.internal = 7358, cluster.join-token = t }");
     }
 
-    /// The component `raft` for Kubernetes chooses the protocol in this way.
+    /// The Kubernetes component `raft` selects the protocol in this way.
     @Test
     void takesTheProtocolFromTheEnvironment() throws Exception {
         run(
@@ -98,7 +99,7 @@ class ConfigCommandTest {
         assertTrue(err.toString().contains("murmur.tls: " + folder + "/n.pem does not exist"), err::toString);
     }
 
-    /// What a running node would refuse, before anybody copies it there.
+    /// The check finds certificates that a running node would reject, before an operator copies them to the node.
     @Test
     void refusesCertificatesThatOtherNodesWould() throws Exception {
         TestCertificates authority = new TestCertificates(folder);
@@ -117,7 +118,7 @@ class ConfigCommandTest {
         return err.toString();
     }
 
-    /// Root may read everything, the service may not.
+    /// Root can read every file, but the service user cannot.
     @Test
     void saysWhatTheServiceMayNotDo() throws Exception {
         String file = write("include file(\"" + Files.createFile(folder.resolve("users.conf")) + "\")");
@@ -132,7 +133,7 @@ class ConfigCommandTest {
                 err::toString);
         assertTrue(err.toString().contains("run: install -d -o alice -m 700 " + data), err::toString);
 
-        // It is not sure that there will be such a service.
+        // In this case, it is not certain that the node will run as this service.
         user = new ServiceUser("alice", account, null, false);
         assertEquals(ExitCode.OK, run(Map.of(), "check", file), err::toString);
         assertTrue(out.toString().startsWith("warning: if a service runs the node: the user alice"), out::toString);

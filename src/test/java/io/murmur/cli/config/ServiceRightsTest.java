@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What a systemd unit and the rights of its user allow a node.
+/// Tests the check of whether a systemd unit and the permissions of its user let a node access its files.
 final class ServiceRightsTest {
 
     private static final Path STATE = Path.of("/var/lib/murmur");
@@ -42,7 +42,7 @@ final class ServiceRightsTest {
         assertNull(ServiceUnit.installed(changes, Path.of("/etc/murmur/murmur.conf")));
     }
 
-    /// "data = data" beside /etc/murmur/murmur.conf.
+    /// Covers the setting "data = data", which puts the data directory next to /etc/murmur/murmur.conf.
     @Test
     void refusesDataWhereTheUnitAllowsNoWriting() throws Exception {
         ServiceUnit unit = new ServiceUnit("murmur", List.of(STATE));

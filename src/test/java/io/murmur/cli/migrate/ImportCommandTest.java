@@ -52,7 +52,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
-/// Imports from a real Redis, and from its files, into a real node.
+/// Imports keys from a real Redis server, and from its files, into a real node.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
 @Timeout(300)
@@ -310,7 +310,7 @@ final class ImportCommandTest {
         assertEquals("50", Words.text(murmur.ask("GET", "active:count")));
     }
 
-    /// The first expiry time has passed when the importer applies it.
+    /// The key's original expiry time has already passed when the importer applies it.
     @Test
     void keepsAKeyWhoseRenewalArrivesLate() throws IOException {
         send(redis, "CONFIG SET repl-diskless-sync no");
@@ -399,7 +399,7 @@ final class ImportCommandTest {
             awaitReply(replica, "INFO replication", "master_link_status:up");
             murmurImport()
                     .at("Loaded", () -> {
-                        // A user that does not exist keeps the replica from connecting again.
+                        // Logging in as a nonexistent user prevents the replica from reconnecting.
                         send(replica, "CONFIG SET masteruser missing masterauth wrong");
                         send(replica, "CLIENT KILL TYPE master");
                         awaitReply(redis, "INFO replication", "connected_slaves:1");

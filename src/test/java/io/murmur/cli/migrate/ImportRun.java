@@ -15,7 +15,8 @@ import java.util.Map;
 import org.junit.jupiter.api.function.Executable;
 import picocli.CommandLine;
 
-/// One run of `murmur import`. Actions run on its thread when it prints a text, so it stands still meanwhile.
+/// One run of `murmur import`. A test can register actions that run when the command prints a given text. They run on
+/// the command's thread, so the command is paused while they run.
 final class ImportRun {
 
     private final TargetNode node;

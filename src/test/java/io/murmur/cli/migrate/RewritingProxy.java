@@ -11,7 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/// Stands before a Redis on this machine, and replaces commands. A command is its words with spaces between them.
+/// A proxy in front of a local Redis server that rewrites commands. A command is represented as its words joined by
+/// spaces.
 final class RewritingProxy implements AutoCloseable {
 
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -49,7 +50,7 @@ final class RewritingProxy implements AutoCloseable {
                 out.write((rewrite.apply(String.join(" ", words)) + "\r\n").getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException _) {
-            // One side has ended the connection.
+            // One side has closed the connection.
         }
     }
 
@@ -57,7 +58,7 @@ final class RewritingProxy implements AutoCloseable {
         try (client) {
             server.getInputStream().transferTo(client.getOutputStream());
         } catch (IOException _) {
-            // One side has ended the connection.
+            // One side has closed the connection.
         }
     }
 

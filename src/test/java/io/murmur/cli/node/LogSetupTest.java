@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// The format of log lines, and which levels are written.
+/// Tests the format of log lines and the log levels.
 final class LogSetupTest {
 
     private final LoggerContext context = new LoggerContext();

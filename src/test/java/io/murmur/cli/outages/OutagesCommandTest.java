@@ -105,7 +105,7 @@ final class OutagesCommandTest {
         assertSays("All nodes have converged again.");
     }
 
-    /// Nobody can write on both sides where a majority of the replicas is needed.
+    /// If writes need a majority of the replicas, clients cannot write on both sides of a network partition.
     @Test
     void saysThatWritesWithLeaderAreNotCounted() {
         views.getFirst().know(FakeNodeView.ledKey(Key.of("orders:7"), State.COMPARED));

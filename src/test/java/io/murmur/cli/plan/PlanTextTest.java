@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// What `murmur plan` prints.
+/// Tests the text that `murmur plan` prints.
 final class PlanTextTest {
 
     private static PlanDocument.Draft draft(@Nullable String refusal, int moves, boolean measured) {

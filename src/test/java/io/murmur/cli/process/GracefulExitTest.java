@@ -14,7 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// How a process ends after a signal, after the end of its input, or by itself.
+/// Tests how a process exits: after a signal, at the end of its input, or when its work is done.
 final class GracefulExitTest {
 
     private final FakeProcess process = new FakeProcess();

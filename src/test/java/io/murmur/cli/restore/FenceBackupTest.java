@@ -30,10 +30,10 @@ final class FenceBackupTest {
 
     private static final List<String> PREFIXES = List.of("", "spread:", "paxos:");
 
-    /// The token of a clock that is decades ahead.
+    /// A fencing token from a clock that is decades ahead.
     private static final long AHEAD = 4_000_000_000_000_000L;
 
-    /// More than one page, in one group.
+    /// A number of fences that exceeds one page within a single group.
     private static final int MANY = 1_100;
 
     @TempDir
@@ -123,7 +123,7 @@ final class FenceBackupTest {
         return folder.resolve("backups").toString();
     }
 
-    /// Returns the file that names the format of the target.
+    /// Makes a backup, and returns the content of the file that records the format of the backup target.
     private String backUp(TargetNode node) throws IOException {
         run(BackupCommand.create(Map.of(), false), "create", archive(), "--address", node.address());
         return Files.readString(Path.of(archive(), "murmur-backups"));

@@ -53,7 +53,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import picocli.CommandLine;
 
-/// Restores made-up backups into a real node. Each test has keys and users of its own.
+/// Restores generated backups into a real node. Each test uses its own keys and users.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
 @Timeout(300)
@@ -96,7 +96,7 @@ final class RestoreCommandTest {
         return backUp(List.of(), List.of(), 0, keys);
     }
 
-    /// The text before a colon is the namespace of a key.
+    /// Writes a backup. The text before the colon in a key is the key's namespace.
     private Manifest backUp(List<String> users, List<String> scripts, long token, DumpedKey... keys) throws Exception {
         Map<String, List<DumpedKey>> parts = Stream.of(keys)
                 .sorted(Comparator.comparing(DumpedKey::key))

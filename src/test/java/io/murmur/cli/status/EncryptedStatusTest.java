@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/// Commands that ask nodes which take encrypted connections only.
+/// Tests commands against nodes that accept only TLS connections.
 final class EncryptedStatusTest {
 
     @TempDir

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// The status text for a cluster of three nodes in several states, compared word for word.
+/// Tests the exact status text for a three-node cluster in several states.
 final class StatusTextTest {
 
     private static final String SERVER_OF_B = "127.0.0.1:7102";
@@ -53,7 +53,7 @@ final class StatusTextTest {
         assertFalse(picture.isHealthy());
     }
 
-    /// c does not answer. b has a newer report of c by gossip than a has.
+    /// Node c does not respond. Through gossip, node b has a newer report about c than node a has.
     @Test
     void showsNewestReportsByGossip() throws IOException {
         a.hear(0, heard(1.2, 900, Map.of("b", 0.0021, "c", 0.25)));
@@ -73,7 +73,7 @@ final class StatusTextTest {
         return new NodeStatus.Heard(age, operations, 2, 11L << 30, 7, 1, "0123456789abcdef", roundTrips);
     }
 
-    /// a reaches no other node, b does not reach a, and c sees both as reachable.
+    /// Node a reaches no other node. Node b does not reach a. Node c sees both as reachable.
     @Test
     void showsPartitionedCluster() throws IOException {
         a.see(1, false, 75_100, "unreachable", SERVER_OF_B);

@@ -86,7 +86,7 @@ final class VerifyCommandTest {
     void reportsThatAllReplicasAgree() {
         view.audit(report(Verdict.AGREED, List.of(), List.of()));
         assertEquals(0, run());
-        // 16 partitions, 8 at a time; the view answers with one partition each time.
+        // The command checks 16 partitions, 8 at a time. The fake view reports one partition for each request.
         assertSays(
                 "2 partitions in 3.0 s; their replicas read 20 rows with 3.9 KiB", "agreed 2", "All replicas agree.");
         assertEquals(0, run("--quick"));
@@ -203,7 +203,7 @@ final class VerifyCommandTest {
         assertFalse(output.contains("partition 3"), output);
     }
 
-    /// Eight partitions take too long to check. So the command tries four at a time, then two, then one.
+    /// Checking eight partitions at once times out. The command then tries four at a time, then two, then one.
     @Test
     void checksFewerPartitionsAtOnceAfterTimeout() {
         view.audit(new AuditReport(List.of(), List.of(), new TreeMap<>(), false));
