@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Pipelines, locks and the near cache, with a node that fails at chosen moments.
+/// Tests pipelines, locks and the near cache against a node that fails at chosen moments.
 @Timeout(120)
 final class FailingNodeTest {
 
@@ -95,7 +95,7 @@ final class FailingNodeTest {
         }
     }
 
-    /// The connection stays open, and the node answers checks on another one.
+    /// The silent connection stays open, and the node replies to health checks on another connection.
     @Test
     void aCachedValueEndsWhenItsConnectionFallsSilent() throws Exception {
         Set<Thread> silent = ConcurrentHashMap.newKeySet();

@@ -15,10 +15,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// A cluster of one node whose replies a test chooses. Its default namespace is `raft`, and `active` is leaderless.
+/// A fake single-node cluster whose replies the test chooses. Its default namespace uses `raft`, and the namespace
+/// `active` is leaderless.
 final class ScriptedNode implements AutoCloseable {
 
-    /// In place of a reply: the node closes the connection.
+    /// A special reply that makes the node close the connection.
     static final String HANG_UP = "";
 
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -26,19 +27,20 @@ final class ScriptedNode implements AutoCloseable {
     private final List<List<String>> received = new CopyOnWriteArrayList<>();
     private final Function<List<String>, @Nullable String> script;
 
-    /// @param script returns the bytes of the reply to a command, without `KV.ONCE`; null for the usual reply
+    /// @param script receives a command without its `KV.ONCE` prefix, and returns the bytes of the reply, or null
+    ///     for the default reply
     ScriptedNode(Function<List<String>, @Nullable String> script) throws IOException {
         this.script = script;
         Thread.startVirtualThread(this::accept);
     }
 
-    /// The limits of time are long, because the machine may be busy.
+    /// Connects a client. Its timeouts are long, because the machine may be busy.
     MurmurClient connect(String options) {
         return MurmurClient.connect("murmur://127.0.0.1:" + server.getLocalPort()
                 + "?timeout=90s&connect-timeout=60s&silence=60s" + options);
     }
 
-    /// How often a command has arrived.
+    /// Returns how many times the node has received a command.
     long count(String... words) {
         return received.stream()
                 .filter(command -> Collections.indexOfSubList(command, List.of(words)) == 0)
@@ -69,7 +71,7 @@ final class ScriptedNode implements AutoCloseable {
                 socket.getOutputStream().write(reply.getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException closed) {
-            // The client has gone.
+            // The client has disconnected.
         }
     }
 

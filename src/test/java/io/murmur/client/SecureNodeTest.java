@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// The client with one node that needs TLS, a client certificate and a password.
+/// Tests the client against one node that requires TLS, a client certificate and a password.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
 @Timeout(120)
@@ -101,7 +101,7 @@ final class SecureNodeTest {
         assertTrue(message.contains("localhost") && message.contains("TLS"), message);
     }
 
-    /// The timeout is so short that it ends some calls while they are in flight.
+    /// The timeout is so short that some calls time out while they are in flight.
     @Test
     void countsARetriedUnknownWriteOnce() {
         String script = "for i = 1, 300000 do end return redis.call('INCR', KEYS[1])";

@@ -29,13 +29,13 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// The decoder against the encoder of the server, and against bytes that are not RESP.
+/// Tests the decoder with the output of the server's encoder, and with bytes that are not valid RESP.
 final class ReplyDecoderTest {
 
     private static final int SEEDS = Integer.getInteger("murmur.seeds", 2_000);
     private static final String MARKS = "+-:,(#_$=!*~>%0129t\r\n\r\n";
 
-    /// A reply as the server has it, and as the client must get it.
+    /// A reply as the server sends it, and as the client must decode it.
     private record Sample(io.murmur.resp.Reply sent, Reply received) {}
 
     @Test

@@ -19,7 +19,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// The client finds the same keys and slots as the server.
+/// Tests that the client finds the same keys and slots in a command as the server does.
 final class CommandTest {
 
     private static final List<String> ARGUMENTS =
@@ -56,7 +56,7 @@ final class CommandTest {
         }
     }
 
-    /// Shard channels stand where keys do, but the client need not route them.
+    /// Shard channels are in the argument positions of keys, but the client does not need to route by them.
     @Test
     void keysAreThoseOfTheServer() throws IOException {
         for (CommandFacts row : rows()) {

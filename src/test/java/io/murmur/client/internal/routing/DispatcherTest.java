@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// When a call is sent again, and how it ends.
+/// Tests when the dispatcher retries a call, and which outcome the call gets.
 final class DispatcherTest {
 
     private static final Reply OK = Reply.string("OK");

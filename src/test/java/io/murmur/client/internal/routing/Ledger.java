@@ -11,9 +11,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Records what the clients were told and what the cluster did, and compares the two.
+/// Records the outcomes that the clients received and the operations that the cluster executed, and compares the two.
 ///
-/// Each operation has a unique tag, which is a word of its command. A call that continues another has the same tag.
+/// Each operation has a unique tag, which is a word of its command. A call that continues an earlier call has the
+/// same tag.
 final class Ledger {
 
     private final List<String> violations = new ArrayList<>();
@@ -27,7 +28,7 @@ final class Ledger {
         }
     }
 
-    /// Notes a situation, so that a test can tell that the simulation reaches it.
+    /// Records that a situation occurred, so that a test can check that the simulation covers it.
     void reached(String situation) {
         situations.add(situation);
     }
@@ -44,7 +45,7 @@ final class Ledger {
         outcomes.put(tag, outcome);
     }
 
-    /// Must be called when no attempt is on its way any more.
+    /// Returns all violations. Must be called only when no attempt is in flight.
     List<String> violations() {
         List<String> all = new ArrayList<>(violations);
         outcomes.forEach((tag, outcome) -> {

@@ -8,7 +8,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// A [Dispatcher] with users who each make one call after the other, and often continue one whose outcome is unknown.
+/// A simulated client: a [Dispatcher] with several users. Each user makes one call at a time, and often continues a
+/// call whose outcome is unknown.
 final class ModelClient {
 
     private static final int USERS = 4;
@@ -17,7 +18,7 @@ final class ModelClient {
 
     final ModelTransport transport;
 
-    /// Whether calls that begin now have time enough, and a majority. Otherwise, their timeouts are short.
+    /// Whether calls that begin now have enough time and a reachable majority. If false, their timeouts are short.
     boolean expectsSuccess;
 
     boolean isStopped;
@@ -44,7 +45,9 @@ final class ModelClient {
         time.after(periodMillis, () -> tick(periodMillis));
     }
 
-    /// @param lane the exclusive lane of the user
+    /// Starts the next call of a user.
+    ///
+    /// @param lane the user's exclusive connection
     private void next(int lane) {
         if (!isStopped) {
             time.within(300, () -> begin(lane));
@@ -128,14 +131,15 @@ final class ModelClient {
         transport.dispatcher.submit(earlier == null ? call : call.continuing(earlier), time.nanos());
     }
 
-    /// An error of the command itself is no failure of the client.
+    /// Returns whether the call was served. An error of the command itself does not count as a failure of the
+    /// client.
     private static boolean isServed(Outcome outcome) {
         return outcome.kind() == Outcome.Kind.ANSWERED
                 || outcome.reply().errorCode().equals("WRONGTYPE")
                 || outcome.reply().toString().endsWith(ModelStore.SCRIPT_ERROR);
     }
 
-    /// Only a write with an unknown outcome may use up an id.
+    /// Checks the number of operation ids in use. Only a write with an unknown outcome may use up an id.
     void checkIds() {
         int ids = transport.ids.size();
         ledger.require(

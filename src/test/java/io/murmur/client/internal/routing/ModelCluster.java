@@ -9,7 +9,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Nodes that reply as `src/docs/clients.md` says. They share one [ModelStore], which stands for the replication.
+/// Simulated nodes that reply as `src/docs/clients.md` specifies. They share one [ModelStore], which replaces
+/// replication.
 final class ModelCluster {
 
     static final List<Address> SEEDS = List.of(new Address("seed", 1), new Address("seed", 2), new Address("seed", 3));
@@ -19,16 +20,16 @@ final class ModelCluster {
     private static final Reply UNKNOWN = Reply.error("UNKNOWN it may have been executed");
     private static final List<String> TEMPORARY = List.of("TRYAGAIN", "CLUSTERDOWN", "OVERLOADED", "DISKFULL");
 
-    /// A node, and the faults that it suffers.
+    /// A simulated node and its current faults.
     static final class Node {
         Address address;
         boolean isDown;
         boolean isForeign;
 
-        /// Its process is paused, or its machine is gone.
+        /// Whether the node's process is paused or its machine is gone.
         boolean isFrozen;
 
-        /// Clients reach it, but the other nodes do not.
+        /// Whether the node is reachable by clients but not by the other nodes.
         boolean isIsolated;
 
         private Node(Address address) {
@@ -45,7 +46,7 @@ final class ModelCluster {
     int leader;
     long epoch;
 
-    /// Whether nodes sometimes refuse commands for good, without looking for earlier attempts.
+    /// Whether nodes sometimes reject a command permanently, without checking for earlier attempts.
     boolean refusesAtRandom;
 
     private final Timeline time;
@@ -71,14 +72,15 @@ final class ModelCluster {
         return new Address("host" + addresses++, 7378);
     }
 
-    /// A node of another cluster takes over an address.
+    /// Gives the address to a node of another cluster.
     void reuse(Address address) {
         Node foreigner = new Node(address);
         foreigner.isForeign = true;
         foreigners.add(foreigner);
     }
 
-    /// The name of a seed follows its member to a new address. Null if no machine has the address.
+    /// Returns the node at the address, or null if no machine has that address. A seed's host name still resolves
+    /// to its member after the member has moved to a new address.
     @Nullable
     Node at(Address address) {
         return SEEDS.contains(address)

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// Executes commands by the rules for retries in `src/docs/consistency.md`. It stores no values. Any command may fail,
-/// as if its key held another type at that moment.
+/// Executes commands according to the retry rules in `src/docs/consistency.md`. It stores no values. Any command may
+/// fail, as if its key held another type at that moment.
 final class ModelStore {
 
     static final String SCRIPT_ERROR = " script: 0, on @user_script:1.";
@@ -26,8 +26,8 @@ final class ModelStore {
 
     /// Executes one command, or a transaction of one command.
     ///
-    /// @param isWatching whether its connection had watches
-    /// @param sentOrder tells which of two attempts the client has sent first
+    /// @param isWatching whether the command's connection was watching keys
+    /// @param sentOrder a number that shows which of two attempts the client sent first
     Reply execute(List<List<String>> commands, boolean isWatching, long sentOrder) {
         List<String> last = commands.getLast();
         boolean isOnce = last.getFirst().equals("KV.ONCE");
@@ -55,7 +55,10 @@ final class ModelStore {
         return key.startsWith("paxos:") ? key : key.startsWith("spread:") ? "g" + TopologyReplies.partitionOf(key) : "";
     }
 
-    /// @param number 0 without `SEQ`, where an error that has changed nothing is forgotten
+    /// Executes a command that has an operation id.
+    ///
+    /// @param number the `SEQ` number, or 0 without `SEQ`. Without `SEQ`, an error that changed nothing is not
+    ///     remembered.
     private Reply once(String id, long number, String tag, Supplier<Reply> run) {
         Row row = rows.get(id);
         if (row != null && row.number() > number) {
@@ -72,7 +75,8 @@ final class ModelStore {
         return reply;
     }
 
-    /// With `FIRST`, the node does not look for attempts that were sent earlier. It is merged with later ones.
+    /// Executes a leaderless write. With `FIRST`, the node does not check for attempts that were sent earlier. The
+    /// attempt is merged with later attempts.
     private Reply leaderless(String id, boolean isFirst, long sentOrder, String tag, Supplier<Reply> run) {
         Row row = rows.get(id);
         if (row != null && (!isFirst || sentOrder < row.number())) {

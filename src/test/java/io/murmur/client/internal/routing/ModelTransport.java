@@ -14,11 +14,11 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// The connections of one simulated client. A node handles the attempts of a connection one after the other. Attempts
-/// that were on their way when their connection ended arrive late, or never.
+/// The connections of one simulated client. A node handles the attempts of a connection one at a time. An attempt
+/// that is in flight when its connection closes arrives late or never.
 final class ModelTransport implements Transport {
 
-    /// After this time the real transport has noticed that a connection without attempts is broken.
+    /// The time that the real transport needs to detect that an idle connection is broken.
     private static final int IDLE_CHECK_MILLIS = 5_500;
 
     private record Sent(Attempt attempt, List<List<String>> commands, long order) {}
@@ -43,7 +43,7 @@ final class ModelTransport implements Transport {
 
     final Dispatcher dispatcher;
 
-    /// The ids that were sent with `SEQ`.
+    /// The operation ids that were sent with `SEQ`.
     final Set<String> ids = new HashSet<>();
 
     private final Timeline time;
@@ -198,16 +198,16 @@ final class ModelTransport implements Transport {
         });
     }
 
-    /// Breaks the connections to a node.
+    /// Breaks all connections to a node.
     ///
-    /// @param isSilent whether the client is not told
+    /// @param isSilent true if the client is not notified
     void breakAll(ModelCluster.Node node, boolean isSilent) {
         List.copyOf(connections.values()).stream()
                 .filter(connection -> node.equals(connection.node))
                 .forEach(connection -> cut(connection, isSilent));
     }
 
-    /// Breaks any one connection.
+    /// Breaks one randomly chosen connection.
     void breakOne(boolean isSilent) {
         if (!connections.isEmpty()) {
             cut(time.oneOf(List.copyOf(connections.values())), isSilent);

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Which node gets a call.
+/// Tests which node the router chooses for a call.
 final class RouterTest {
 
     private final ScriptedTransport nodes = new ScriptedTransport("");
 
-    /// A key whose replicas are `n1`, `n2` and `n3`.
+    /// Returns a key whose replicas are `n1`, `n2` and `n3`.
     private static String keyIn(String namespace) {
         return IntStream.range(0, 1_000)
                 .mapToObj(number -> namespace + ":" + number)

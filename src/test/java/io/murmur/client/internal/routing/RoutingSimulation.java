@@ -3,17 +3,17 @@ package io.murmur.client.internal.routing;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Runs three [ModelClient]s against a [ModelCluster] from one seed.
+/// Runs three [ModelClient]s against a [ModelCluster]. A seed determines the whole run.
 ///
-/// The first phase has many faults at once, and calls may fail. The second has one fault at a time. It leaves a
-/// majority, so all calls on `raft` and `paxos` keys must succeed.
+/// The first phase injects many faults at once, and calls may fail. The second phase injects one fault at a time. A
+/// majority then remains available, so all calls on `raft` and `paxos` keys must succeed.
 final class RoutingSimulation {
 
     private static final int STORM_FAULTS = 40;
     private static final int SINGLE_FAULTS = 3;
     private static final int FAULT_MILLIS_MAX = 8_000;
 
-    /// Longer than any fault and any call.
+    /// A pause that is longer than any fault and any call.
     private static final int PAUSE_MILLIS = 11_000;
 
     private enum Fault {
@@ -101,7 +101,7 @@ final class RoutingSimulation {
         }
     }
 
-    /// Its old address is silent at first, and may then go to another cluster.
+    /// Moves a node to a new address. The old address is silent at first, and another cluster may then reuse it.
     private void move(ModelCluster.Node node) {
         Address old = node.address;
         node.address = cluster.freshAddress();

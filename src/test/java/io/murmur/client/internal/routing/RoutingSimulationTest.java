@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// The routing and the retries of the Java client under faults. `-Dmurmur.seeds=5000` runs more seeds, and
-/// `-Dmurmur.seed=7` one.
+/// Tests the routing and the retries of the Java client under faults. `-Dmurmur.seeds=5000` runs more seeds, and
+/// `-Dmurmur.seed=7` runs a single seed.
 final class RoutingSimulationTest {
 
     private static final int SEEDS = Integer.getInteger("murmur.seeds", 10);

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// Ways in which a [ModelTransport] breaks a rule of the client, to show that the checks notice it.
+/// Ways in which a [ModelTransport] deliberately breaks a rule of the client, to show that the checks detect it.
 enum Sabotage {
     NONE(""),
     STRIP_ID("took effect twice"),
@@ -19,7 +19,7 @@ enum Sabotage {
     NEVER_CLOSE("failed although a majority was reachable"),
     SKIP_TICKS("has not ended by its deadline");
 
-    /// A part of the violation that it must cause.
+    /// A part of the violation message that this sabotage must cause.
     final String violation;
 
     Sabotage(String violation) {

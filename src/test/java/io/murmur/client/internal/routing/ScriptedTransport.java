@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/// Four nodes, `n0` to `n3`, in the zones `a`, `b`, `c` and `a`. They answer the client's checks by themselves.
-/// The test answers all other attempts.
+/// A fake transport to four nodes, `n0` to `n3`, in the zones `a`, `b`, `c` and `a`. The nodes reply to the client's
+/// health checks automatically. The test supplies the replies to all other attempts.
 final class ScriptedTransport implements Transport {
 
     static final int TIMEOUT_MILLIS = 10_000;
@@ -18,13 +18,13 @@ final class ScriptedTransport implements Transport {
     final int[] roundTripMillis = new int[4];
     int leader;
 
-    /// The node that the others do not reach; -1 for none.
+    /// The node that the other nodes cannot reach, or -1 for none.
     int cutOff = -1;
 
-    /// The node whose address belongs to another cluster; -1 for none.
+    /// The node whose address belongs to another cluster, or -1 for none.
     int foreign = -1;
 
-    /// The node that has got a new address; -1 for none.
+    /// The node that has moved to a new address, or -1 for none.
     int moved = -1;
 
     private final Timeline time = new Timeline(0);
@@ -59,7 +59,7 @@ final class ScriptedTransport implements Transport {
         return new Call(request, time.nanos() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS), outcomes::add);
     }
 
-    /// Returns the last attempt so far.
+    /// Submits a call, and returns the most recently sent attempt.
     Attempt submit(Call call) {
         dispatcher.submit(call, time.nanos());
         return sent.getLast();

@@ -7,10 +7,10 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
-/// The virtual time and the randomness of one simulation.
+/// The virtual clock and the source of randomness of one simulation.
 final class Timeline {
 
-    /// The clock overflows during each run, as `System.nanoTime` may.
+    /// The start time. It is chosen so that the clock overflows during each run, as `System.nanoTime` may.
     private static final long START_NANOS = Long.MAX_VALUE - TimeUnit.SECONDS.toNanos(5);
 
     private record Event(long millis, long order, Runnable action) {}
@@ -33,7 +33,7 @@ final class Timeline {
         return START_NANOS + TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
-    /// Orders what happens within one millisecond.
+    /// Returns the next sequence number. It orders events within the same millisecond.
     long nextOrder() {
         return order++;
     }

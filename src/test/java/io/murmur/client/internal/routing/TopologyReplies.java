@@ -6,15 +6,19 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Builds replies to `KV.TOPOLOGY`. The default namespace is `raft` with its keys together. The others are `spread`,
-/// `paxos` and `active`. Partition p has up to three replicas, from node p on.
+/// Builds replies to `KV.TOPOLOGY`. The default namespace uses `raft` with one group for all keys. The other
+/// namespaces are `spread`, `paxos` and `active`. Partition p has up to three replicas, on consecutive nodes starting
+/// at node p.
 final class TopologyReplies {
 
     static final int PARTITIONS = 8;
 
     private TopologyReplies() {}
 
-    /// @param leader of the default namespace; partition p of `spread` is led by the node p places after it
+    /// Returns the topology reply for the given nodes.
+    ///
+    /// @param leader the leader of the default namespace. The leader of partition p of `spread` is node `leader +
+    ///     p`, modulo the number of nodes.
     static Reply of(String cluster, long epoch, boolean hasSequences, List<Topology.Node> nodes, int leader) {
         int size = nodes.size();
         return map(
