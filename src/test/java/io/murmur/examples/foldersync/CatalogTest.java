@@ -23,7 +23,8 @@ final class CatalogTest {
         return one.merge(other).resolveConflicts().files();
     }
 
-    /// Three writers edit, delete, merge and resolve conflicts at random. The laws must hold for any of their states.
+    /// Three writers edit, delete, merge and resolve conflicts at random. The merge laws must hold for all states
+    /// that they reach.
     @Test
     void mergeIsCommutativeAssociativeAndIdempotent() {
         Random random = new Random(1);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The example with the real client and three real nodes. Each test has its own prefix.
+/// Runs the example with the real client and three real nodes. Each test uses its own key prefix.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class FolderSyncTest {
     private final List<Machine> machines = new ArrayList<>();
@@ -56,7 +56,7 @@ final class FolderSyncTest {
         return machines.getLast();
     }
 
-    /// Runs rounds until none has a problem and the folders are equal, and returns their files.
+    /// Runs rounds until no round reports a problem and the folders are equal. Returns their files.
     private static Map<String, String> converge(Machine... some) throws Exception {
         List<String> problems = new ArrayList<>();
         try {

@@ -7,10 +7,11 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Gives a client access to one node only, and counts its traffic.
+/// A proxy that gives a client access to only one node, and counts the client's traffic.
 ///
-/// It relays connections to that node, and removes the ports from the replies to `KV.TOPOLOGY`. The client then has
-/// no address but its seed. Such a reply is small and alone on its connection, so it arrives in one piece.
+/// The proxy forwards connections to that node, and removes the ports from the replies to `KV.TOPOLOGY`. The client
+/// then knows no address except its seed. Such a reply is small and is the only reply on its connection, so it
+/// arrives in one piece.
 final class LocalNetwork implements AutoCloseable {
     final AtomicLong bytes = new AtomicLong();
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());

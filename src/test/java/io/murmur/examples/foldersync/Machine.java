@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// A folder with its own client, which reaches one node.
+/// A simulated machine: a synchronized folder with its own client, which can reach only one node.
 final class Machine implements AutoCloseable {
     final Path root;
     final LocalNetwork network;
     final MurmurClient db;
 
-    /// Chunks in all rounds so far.
+    /// The number of chunks sent in all rounds so far.
     int sent;
 
     int received;
@@ -39,7 +39,7 @@ final class Machine implements AutoCloseable {
         synchronizer = new Synchronizer(db, prefix, folder);
     }
 
-    /// Returns the problems, one per line.
+    /// Runs one round of synchronization, and returns its problems, one per line.
     String round() {
         Synchronizer.Report report = synchronizer.round();
         sent += report.sent();
@@ -60,7 +60,7 @@ final class Machine implements AutoCloseable {
         Files.move(root.resolve(name), root.resolve(to));
     }
 
-    /// The text of each file, or the hash of a large one.
+    /// Returns the text of each file. For a large file, returns its hash instead.
     Map<String, String> files() throws IOException {
         Map<String, String> files = new TreeMap<>();
         try (Stream<Path> paths = Files.walk(root)) {

@@ -67,7 +67,7 @@ final class ProxiedNodes implements AutoCloseable {
         return nodes.get(node).view().singlePort();
     }
 
-    /// Cuts a node off from the two others, and waits until all have noticed it.
+    /// Isolates a node from the other two, and waits until all three have detected the network partition.
     void isolate(int node) throws Exception {
         proxy.isolate(node, true);
         await(
