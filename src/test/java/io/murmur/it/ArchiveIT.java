@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// The archive that `mvn package` makes, unpacked where there is no source and no Maven project.
+/// Tests the archive that `mvn package` builds. It is unpacked in a directory without sources or a Maven project.
 @Execution(ExecutionMode.CONCURRENT)
 final class ArchiveIT {
 
@@ -73,7 +73,8 @@ final class ArchiveIT {
         assertTrue(printed.contains("murmur.node.name = included"), printed);
     }
 
-    /// Runs the second and third step, with the folders of the first machine below the one of this test.
+    /// Runs the second and third steps of the installation page. The directories of the first machine are replaced
+    /// by paths in this test's directory.
     @Test
     void makesAProtectedNodeWithTheLinesOfTheInstallationPage() throws Exception {
         Path etc = Files.createDirectory(folder.resolve("etc"));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A scheduled backup: its target is missing, or its process is stopped.
+/// Tests a scheduled backup whose target is missing or whose process is stopped.
 final class BackupTargetIT {
 
     private final Path folder;

@@ -38,8 +38,8 @@ final class ClientJarIT {
         }
     }
 
-    /// The unit tests use a copy of the client that is compiled with them. Here the jar comes first on the class
-    /// path, and hides that copy.
+    /// The unit tests use a copy of the client that is compiled with them. In this test, the jar comes first on the
+    /// class path and hides that copy.
     @Test
     void passesTheTestsOfThePublicApi() throws IOException, InterruptedException {
         Tools.Ended ended = Tools.run(

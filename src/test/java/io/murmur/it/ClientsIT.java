@@ -32,8 +32,8 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisCluster;
 import redis.clients.jedis.exceptions.JedisException;
 
-/// Unmodified clients of Redis and Redis Cluster against three real nodes. One of the nodes is killed and
-/// returns.
+/// Runs unmodified Redis and Redis Cluster clients against three real nodes. One of the nodes is killed and
+/// restarted.
 final class ClientsIT {
 
     private static final int KEYS = 200;
@@ -241,7 +241,8 @@ final class ClientsIT {
         }
     }
 
-    /// One client of each node adds members of its own, and adds and removes one member that all clients share.
+    /// One client of each node adds its own set members. It also adds and removes one member that all clients
+    /// share.
     @Test
     void mergesMembersAndFieldsOfAllNodes() throws Exception {
         int each = 60;
@@ -319,9 +320,9 @@ final class ClientsIT {
         }
     }
 
-    /// One connection of Lettuce and one of Jedis stay open while a node is killed and returns. All writes must
-    /// succeed when they are retried, within a generous limit. Lettuce keeps commands for a dead node until
-    /// they time out, so its timeout is short.
+    /// One Lettuce connection and one Jedis connection stay open while a node is killed and restarted. With
+    /// retries, all writes must succeed within a generous deadline. Lettuce keeps commands for a dead node until
+    /// they time out, so the test gives it a short timeout.
     @Test
     @SuppressWarnings("deprecation") // See above.
     void clientsKeepWorkingWhileNodeRestarts() throws IOException {

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// `murmur dev`, the first command of the README, with real nodes. A cluster forms, survives a killed node, and
-/// stops while clients write. Then it starts again with its data and stops at Ctrl-C.
+/// Runs `murmur dev`, the first command in the README, with real nodes. A cluster forms, survives a killed node, and
+/// stops while clients write. Then it restarts with its data and stops on Ctrl-C.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(2)
 final class DevIT {
@@ -119,7 +119,7 @@ final class DevIT {
         awaitLine("dev", "murmur-2 ended with exit code 137 (killed)");
         assertEquals(
                 "OK", Tools.output(cli, "-p", port(3), "SET", "k", "without 2").strip());
-        // Until then a write may be forwarded to the killed node, and be answered UNKNOWN.
+        // Until node 3 detects the failure, it may forward a write to the killed node and reply UNKNOWN.
         Tools.await("node 3 misses node 2", 90, () -> showsFailedNode(cli, 3));
         assertEquals(
                 "1",

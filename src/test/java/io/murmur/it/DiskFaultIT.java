@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// What clients and the operator see when the disk of a running node fails.
+/// Tests what clients and the operator see when the disk of a running node fails.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
 final class DiskFaultIT {
@@ -38,7 +38,7 @@ final class DiskFaultIT {
     private Path configuration;
     private Process first;
 
-    /// Starts a node and has it acknowledge a write.
+    /// Starts a node, and waits until it has acknowledged a write.
     @BeforeEach
     void begin() throws Exception {
         faults = new DiskFaults(folder);
@@ -82,7 +82,7 @@ final class DiskFaultIT {
         assertNextStartHasAcknowledgedWrite();
     }
 
-    /// The node cannot flush its writes. It must say so and end, not wait for ever.
+    /// The node cannot flush its writes. It must report the problem and exit, instead of waiting forever.
     @Test
     void endsInTimeWhenDiskHangs() throws Exception {
         breakSyncs("sync_hang=1");

@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Runs `load-tests/run fuzz door` for a short time, with other inputs each time. An input that breaks the server
-/// is printed and stays in `target/fuzz`.
+/// Runs `load-tests/run fuzz door` for a short time, with different inputs in each run. An input that breaks the
+/// server is printed and kept in `target/fuzz`.
 @Execution(ExecutionMode.CONCURRENT)
 class FuzzIT {
 
     private static final String SECONDS = "10";
-    /// The classes of the server, and Jazzer. There should be no others, since Jazzer scans the class path
-    /// before it begins.
+    /// Matches the class path entries of the server and of Jazzer. Other entries are left out, because Jazzer scans
+    /// the class path before it begins.
     private static final Pattern NEEDED = Pattern.compile("test-classes|classes|murmur.*|jazzer.*");
 
     @Test

@@ -28,10 +28,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Data directories that earlier versions left when they were killed. This version must open them and answer as
-/// they did.
+/// Opens data directories that earlier versions left behind when they were killed. The current version must open them
+/// and give the same replies as those versions.
 ///
-/// The directories were made with `src/test/resources/golden/volume/make` and are never made again.
+/// The directories were created with `src/test/resources/golden/volume/make` and are never regenerated.
 @Execution(ExecutionMode.CONCURRENT)
 final class GoldenDataDirectoryIT {
 
@@ -78,8 +78,8 @@ final class GoldenDataDirectoryIT {
                 List.of(all.resolve("n0"), all.resolve("n1"), all.resolve("n2")));
     }
 
-    /// Release 520e5395 was killed with four blocked two-phase transactions. The clocks are set to shortly after that,
-    /// because the replies of `KV.ONCE` expire.
+    /// Release 520e5395 was killed with four blocked two-phase transactions. The test sets the clocks to shortly
+    /// after that time, because the stored replies of `KV.ONCE` expire.
     @Test
     void clusterWithAllProtocolsAnswersAsVersionThatWroteIt() throws Exception {
         assumeTrue(ShiftedClock.isPossible(), "libfaketime is not installed");
@@ -114,7 +114,7 @@ final class GoldenDataDirectoryIT {
         }
     }
 
-    /// Starts a node on each directory, asks them in turn, and compares their replicas.
+    /// Starts a node on each directory, sends requests to the nodes in turn, and compares their replicas.
     private void assertRaftDialogue(String name, String settings, Map<String, String> clock, List<Path> dataDirectories)
             throws Exception {
         Path cli = Tools.installed("redis-cli");
@@ -158,8 +158,8 @@ final class GoldenDataDirectoryIT {
         }
     }
 
-    /// Programs that select a database have their keys in database 0, where they stay until an operator has switched
-    /// the others on.
+    /// Enables databases and checks the effect. Programs that selected another database have their keys in database
+    /// 0. The keys remain there when an operator enables the other databases.
     private static void switchDatabasesOn(Path cli, SingleNode node, int plainPort)
             throws IOException, InterruptedException {
         String port = Integer.toString(plainPort);
@@ -198,7 +198,7 @@ final class GoldenDataDirectoryIT {
                 .toList();
     }
 
-    /// Asks the same questions, at each of `ports` in turn, and returns the dialogue.
+    /// Sends the same requests to each of `ports` in turn, and returns the transcript.
     private static String dialogueWith(Path cli, List<String> ports, List<String> questions)
             throws IOException, InterruptedException {
         StringBuilder dialogue = new StringBuilder();

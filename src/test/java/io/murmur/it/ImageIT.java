@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The container image that `mvn -Pimage verify` makes, run as Kubernetes runs it: not as root, with a read-only root
-/// file system and without capabilities. Skipped where there is no image or no Docker daemon.
+/// Runs the container image that `mvn -Pimage verify` builds in the same way as Kubernetes: not as root, with a
+/// read-only root file system and without capabilities. The test is skipped if there is no image or no Docker daemon.
 final class ImageIT {
 
     private static final Path IMAGE = Path.of("target/murmur-image.tar");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// `murmur lab` with real nodes. It checks what must be found on any machine, and no latency.
+/// Runs `murmur lab` with real nodes. Checks only results that must hold on any machine, and no latencies.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
 final class LabIT {
@@ -40,7 +40,7 @@ final class LabIT {
         started.forEach(process -> process.onExit().join());
     }
 
-    /// Each test has a directory `data` for the nodes.
+    /// Starts the lab. Each test has its own directory `data` for the nodes.
     private Process start(String... options) throws IOException {
         List<String> command = new ArrayList<>(List.of(Tools.MURMUR.toString(), "lab", "--quick"));
         command.addAll(

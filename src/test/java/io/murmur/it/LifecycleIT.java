@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// How a node starts, stops and refuses to start, as its operator sees it.
+/// Tests how a node starts, stops and refuses to start, from the operator's point of view.
 @Execution(ExecutionMode.CONCURRENT)
 final class LifecycleIT {
 
@@ -54,7 +54,7 @@ final class LifecycleIT {
         nodes.assertStopsCleanly(second, "second");
     }
 
-    /// Without an AOT cache `bin/murmur` still works, only slower, so nothing else would show that it is
+    /// Without an AOT cache, `bin/murmur` still works but is slower. No other test would detect that the cache is
     /// missing.
     @Test
     void startScriptCreatesAotCache() throws Exception {

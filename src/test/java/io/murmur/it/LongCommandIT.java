@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A command that occupies its leader for longer than every timeout between the nodes.
+/// Tests a command that keeps its leader busy for longer than any timeout between nodes.
 final class LongCommandIT {
 
     private static final int SECONDS = 180;
@@ -20,7 +20,7 @@ final class LongCommandIT {
         murmur.commands { time-max = 6 s, script-steps-max = 2147483647 }
         """;
 
-    /// Takes far longer for each step than an instruction of Lua does.
+    /// A script that never ends. Each iteration takes far longer than a Lua instruction.
     private static final String ENDLESS =
             "redis.call('set', KEYS[1], 'lost') while true do redis.call('zadd', 'raft:z', math.random(),"
                     + " math.random(9999)) end";
@@ -34,7 +34,7 @@ final class LongCommandIT {
             for (int node = 0; node < fleet.size(); node++) {
                 awaitWrite(fleet, node);
             }
-            // At least one of the two is not the leader.
+            // At least one of these two nodes is not the leader.
             try (RespClient one = new RespClient(fleet.address(0), SECONDS * 1_000);
                     RespClient other = new RespClient(fleet.address(1), SECONDS * 1_000)) {
                 one.send("EVAL", ENDLESS, "1", "raft:k");

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// Starts nodes for a test and keeps their logs. [#close] kills those that still run.
+/// Starts nodes for a test and keeps their logs. [#close] kills the nodes that are still running.
 final class NodeRuns implements AutoCloseable {
 
     private static final int START_SECONDS = 60;
@@ -22,7 +22,7 @@ final class NodeRuns implements AutoCloseable {
     private final Map<String, String> environment;
     private final List<Process> started = new ArrayList<>();
 
-    /// @param folder for configurations and logs
+    /// @param folder the directory for configuration files and logs
     NodeRuns(Path folder, Map<String, String> environment) {
         this.folder = folder;
         this.environment = environment;
@@ -50,7 +50,8 @@ final class NodeRuns implements AutoCloseable {
         return process;
     }
 
-    /// Starts a node and waits until it serves. If it does not, the failure shows its log, with a thread dump.
+    /// Starts a node and waits until it serves requests. If the wait times out, the failure message shows the
+    /// node's log and a thread dump.
     Process startServing(String log, Path configuration, SingleNode node) throws IOException, InterruptedException {
         Process process = start(log, configuration);
         boolean ready = Tools.isReached(START_SECONDS, () -> node.isReady() || !process.isAlive());
@@ -79,7 +80,7 @@ final class NodeRuns implements AutoCloseable {
         assertEnds(process, log, 0);
     }
 
-    /// Checks that a node ends within the time it has for stopping.
+    /// Checks that a node exits within its shutdown timeout, with the given exit code.
     void assertEnds(Process process, String log, int exitCode) throws Exception {
         assertTrue(process.waitFor(STOP_SECONDS, TimeUnit.SECONDS), () -> "still runs after " + STOP_SECONDS + " s");
         assertEquals(exitCode, process.exitValue(), log(log));

@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// The playground of `murmur dev` in a real browser. All tests share one cluster, and each heals it first.
+/// Tests the playground of `murmur dev` in a real browser. All tests share one cluster, and each test first removes
+/// all faults.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.CONCURRENT)
 @Order(2)
@@ -92,7 +93,7 @@ final class PlaygroundIT {
         assertEquals(List.of(), browser().errors());
     }
 
-    /// Plays a story, and expects a text after each step.
+    /// Plays one of the playground's stories, and expects the given text after each step.
     private void play(int story, String... texts) throws Exception {
         assertEquals(STEPS, texts.length);
         browser().click(".story:nth-child(" + story + ")");
@@ -164,7 +165,7 @@ final class PlaygroundIT {
     void letsNoOtherPageInjectAFaultAndNoNodeServeThePlayground() throws Exception {
         String kill = "playground/kill?node=0";
         String ofNode = "http://127.0.0.1:" + (basePort + 101) + "/";
-        // This page has another origin, and no policy that would keep it from trying.
+        // This page has a different origin, and no content security policy that would block the requests.
         browser().open(ofNode + "health/live");
         browser().evaluate("""
             Promise.allSettled([{}, { method: 'POST', mode: 'no-cors' }, { method: 'POST', headers: { 'Murmur-Playground': '1' } }]

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// `bin/murmur backup` with keys of a `raft` namespace.
+/// Tests `bin/murmur backup` with keys of a `raft` namespace.
 @Execution(ExecutionMode.CONCURRENT)
 final class RaftBackupIT {
 

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// A disk is lost for good, and old ones and backups turn up later. Each refusal names a way out, which the test takes.
+/// Tests recovery after a disk is permanently lost and old disks and backups reappear later. Each time that a start
+/// is refused, the error message suggests a fix, and the test applies that fix.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(2)
 final class RecoverIT {
@@ -81,7 +82,8 @@ final class RecoverIT {
         Files.move(data, fleet.dataDirectory(node));
     }
 
-    /// The next start is refused and advises the flag, and the one after that follows the advice.
+    /// Starts the node, and expects a refusal that suggests `--accept-loss`. Then starts the node with that flag,
+    /// and waits until it has rebuilt its data.
     private void takeBack(MurmurFleet fleet, int node) throws IOException {
         long before = timesFilled(node);
         fleet.start(node);
@@ -98,7 +100,7 @@ final class RecoverIT {
         }
     }
 
-    /// How often a node has said that it fetched everything from the others.
+    /// Returns how many times a node has logged that it fetched all data from the other nodes.
     private long timesFilled(int node) {
         try (Stream<String> lines = Files.lines(folder.resolve("murmur-" + node + ".log"))) {
             return lines.filter(line -> line.contains(WHOLE_AGAIN)).count();

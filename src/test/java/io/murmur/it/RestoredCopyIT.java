@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// A data directory is restored from an old copy, after its node has written more. Only the other nodes can
-/// tell.
+/// Tests a data directory that is restored from an old copy after its node has written more data. Only the other
+/// nodes can detect this.
 @Execution(ExecutionMode.CONCURRENT)
 final class RestoredCopyIT {
 
@@ -26,7 +26,7 @@ final class RestoredCopyIT {
     private static final int KEYS = 50;
     private static final String ASYNCHRONOUS =
             "murmur.namespaces.log { protocol = passive, write-quorum = 1, read-quorum = 1 }\n";
-    /// A node that reaches nobody becomes ready sooner.
+    /// Settings with which a node that reaches no other node becomes ready sooner.
     private static final String QUICK =
             ASYNCHRONOUS + "murmur.membership { heartbeat-interval = 50 ms, unreachable-after = 300 ms }\n";
 
@@ -68,7 +68,7 @@ final class RestoredCopyIT {
         }
     }
 
-    /// The copy reaches neither its original nor any other node.
+    /// The copy can reach neither the original node nor any other node.
     @Test
     void theCopyOfARunningNodeDecidesNothingByItself() throws Exception {
         try (MurmurFleet fleet = new MurmurFleet(Tools.MURMUR, folder, MurmurFleet.SHORT_LIVED, ASYNCHRONOUS);
@@ -110,7 +110,8 @@ final class RestoredCopyIT {
         assertTrue(answer.startsWith(code), answer);
     }
 
-    /// What the first node answers, errors included; empty if it does not.
+    /// Returns the reply of the first node, which may be an error. Returns an empty string if the node does not
+    /// reply.
     private static String answer(MurmurFleet fleet, String... command) {
         try (RespClient client = new RespClient(fleet.address(0), MILLIS)) {
             return String.valueOf(client.call(command));
@@ -140,8 +141,8 @@ final class RestoredCopyIT {
         }
     }
 
-    /// Writes for at least a second. The node reports the growth of its data directory four times a second, so
-    /// the other nodes hear of it.
+    /// Writes for at least a second. The node reports the growth of its data directory four times a second, so the
+    /// other nodes learn about the writes.
     private static void writeAll(MurmurFleet fleet) throws IOException {
         try (RespClient client = new RespClient(fleet.address(0), MILLIS)) {
             long heardBy = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);

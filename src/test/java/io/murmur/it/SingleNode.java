@@ -14,13 +14,13 @@ import java.util.stream.IntStream;
 
 /// One node on free loopback ports, and its configuration.
 ///
-/// @param nodes how many nodes its cluster declares; this node is the first of them
+/// @param nodes the number of nodes that the cluster declares. This node is the first of them.
 record SingleNode(Path data, List<Integer> ports, int nodes) {
 
     private static final int PURPOSES = 3;
     private static final int PATIENCE_MILLIS = 2_000;
 
-    /// Creates a node that is a cluster of its own.
+    /// Creates a node that forms a single-node cluster.
     static SingleNode on(Path data) throws IOException {
         return of(data, 1);
     }
@@ -56,7 +56,7 @@ record SingleNode(Path data, List<Integer> ports, int nodes) {
         return ports.get(1);
     }
 
-    /// Returns what `/health/ready` answers; empty if there is no answer.
+    /// Returns the response of `/health/ready`, or an empty string if there is no response.
     String health() {
         try {
             URI page = URI.create("http://127.0.0.1:" + ports.get(1) + "/health/ready");

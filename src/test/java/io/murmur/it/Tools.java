@@ -20,7 +20,7 @@ final class Tools {
 
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /// How a program ended.
+    /// The exit code and the output of a program.
     record Ended(int exitCode, String output) {}
 
     private Tools() {}
@@ -39,7 +39,7 @@ final class Tools {
         return ended.output();
     }
 
-    /// Runs a program to its end, which must come within `seconds`.
+    /// Runs a program until it exits. The program must exit within `seconds`.
     static Ended run(long seconds, Path tool, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(tool.toString()));
         command.addAll(List.of(arguments));
@@ -66,7 +66,7 @@ final class Tools {
 
     /// Waits until `condition` holds.
     ///
-    /// @return whether it did within `seconds`
+    /// @return whether the condition held within `seconds`
     static boolean isReached(long seconds, BooleanSupplier condition) {
         long limit = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (!condition.getAsBoolean()) {

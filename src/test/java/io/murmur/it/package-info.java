@@ -1,7 +1,7 @@
-/// Tests of the packaged program: real processes on this machine, real clients, real kills.
+/// Tests of the packaged program. They use real processes on this machine and real clients, and they kill processes.
 ///
-/// They run after the jar is built (`mvn verify`), start nodes through `bin/murmur` on free ports of the loopback, and
-/// stop what they started.
+/// The tests run after the jar is built (`mvn verify`). They start nodes through `bin/murmur` on free loopback ports,
+/// and stop every process that they start.
 @NullMarked
 package io.murmur.it;
 
