@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Changes one place of a rendered document, such as `spec/template/spec/containers/0/image`.
+/// A change to one field of a rendered document, such as `spec/template/spec/containers/0/image`.
 ///
-/// @param kind kind of the document; the first one of that kind is changed
-/// @param value the new value; null removes the old one
+/// @param kind the kind of the document. The first document of that kind is changed.
+/// @param value the new value, or null to remove the field
 record Edit(String kind, String path, @Nullable Object value) {
 
     void applyTo(List<Map<String, Object>> documents) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Checks the rendered base. For each check there are also wrong manifests that it must reject.
+/// Checks the rendered base manifests. Each check also has faulty manifests that it must reject.
 final class ManifestTest {
 
     private static final @Nullable String OBSTACLE = Rendering.obstacle();
@@ -36,10 +36,10 @@ final class ManifestTest {
     private static final String KEPT_APART =
             POD + "affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution/";
 
-    /// The question that variants for fewer than three machines fail on purpose.
+    /// The name of the check that overlays for fewer than three machines fail on purpose.
     static final String NEVER_SHARE = "pods never share a machine";
 
-    /// A check of [Meaning], and edits that must each make it fail.
+    /// A check from [Meaning], and edits that must each make the check fail.
     record Question(String name, Predicate<Meaning> answer, List<Edit> faults) {
 
         @Override
@@ -48,7 +48,7 @@ final class ManifestTest {
         }
     }
 
-    /// Validates each file without kustomize. The test adds the selector, which otherwise kustomize adds.
+    /// Validates each file without kustomize. The test adds the selector that kustomize would normally add.
     @ParameterizedTest
     @ValueSource(strings = {"disruption-budget", "service-account", "services", "statefulset"})
     void eachFilePassesStrictValidation(String name) throws IOException {
@@ -72,7 +72,8 @@ final class ManifestTest {
         }
     }
 
-    /// The budget counts the pods that the StatefulSet wants, so it would let one of the remaining two be evicted.
+    /// The disruption budget counts the desired pods of the StatefulSet. After scaling down, it would allow one of
+    /// the remaining two pods to be evicted.
     @Test
     void backupOfThePageAllowsNoEvictionWhileAPodIsScaledAway() throws IOException {
         String page = Files.readString(Path.of("k8s/README.md"));
@@ -92,7 +93,7 @@ final class ManifestTest {
                 steps);
     }
 
-    /// The certificates of the page are for this namespace.
+    /// The certificates in the README are issued for this Kubernetes namespace.
     @Test
     void commandsOfThePageNameTheirNamespace() throws IOException {
         String page = Files.readString(Path.of("k8s/README.md"));
@@ -309,7 +310,7 @@ final class ManifestTest {
         return Manifests.documents(Base.YAML);
     }
 
-    /// Renders the base once, and only if a test asks for it, since rendering is not possible everywhere.
+    /// Renders the base once, and only if a test needs it, because rendering is not possible on every machine.
     private static final class Base {
         private static final String YAML = Rendering.of(BASE);
     }

@@ -51,7 +51,9 @@ record Manifests(List<KubernetesObject> objects) {
         return documents;
     }
 
-    /// @throws IllegalArgumentException if a server that validates strictly would refuse a document
+    /// Validates the documents strictly, and returns them as typed objects.
+    ///
+    /// @throws IllegalArgumentException if an API server with strict validation would reject a document
     static Manifests strictly(List<Map<String, Object>> documents) {
         return new Manifests(documents.stream().map(Manifests::validated).toList());
     }

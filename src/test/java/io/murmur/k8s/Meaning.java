@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Checks of manifests beyond their schema, one in each method. [ManifestTest] shows that each of them can
-/// fail.
+/// Checks properties of the manifests that their schema cannot express. Each method is one check. [ManifestTest]
+/// shows that each check can fail.
 final class Meaning {
 
     private static final BigDecimal MEBI = BigDecimal.valueOf(1 << 20);
@@ -134,7 +134,8 @@ final class Meaning {
         return settings.getStringList("nodes").equals(pods) && settings.getInt("replicas") <= pods.size();
     }
 
-    /// A pod beyond those that the settings name must know its host, and have the token of the members.
+    /// Checks that an additional pod, which the settings do not list, knows its host name and has the members' join
+    /// token.
     boolean furtherPodsJoin() {
         var set = manifests.statefulSet();
         String pod = set.getMetadata().getName() + "-" + set.getSpec().getReplicas();
@@ -146,7 +147,7 @@ final class Meaning {
                 && further.getString(JOIN_TOKEN).equals(settings().getString(JOIN_TOKEN));
     }
 
-    /// Whether a further pod gets its replicas without a plan of an operator.
+    /// Returns whether an additional pod gets its replicas without a plan from an operator.
     boolean furtherPodsGetDataAtOnce() {
         return settings().getBoolean("murmur.cluster.join-at-once")
                 && !variable("MURMUR_CLUSTER_JOIN_AT_ONCE").equals("off");
@@ -189,7 +190,8 @@ final class Meaning {
                 && own.getCapabilities().getDrop().contains("ALL");
     }
 
-    /// Pods get no token, and no variables of services, which would look like settings of Murmur.
+    /// Checks that pods get no service account token and no service environment variables. Those variables would
+    /// look like Murmur settings.
     boolean podsLearnNothingOfTheCluster() {
         return Boolean.FALSE.equals(manifests.pod().getAutomountServiceAccountToken())
                 && Boolean.FALSE.equals(manifests.pod().getEnableServiceLinks());
@@ -223,7 +225,8 @@ final class Meaning {
         return colon > image.lastIndexOf('/') && !image.endsWith(":latest");
     }
 
-    /// A spread constraint would not do: with a skew of one, two machines take two nodes and one.
+    /// Checks for anti-affinity by host. A spread constraint would not be enough: with a skew of one, it allows two
+    /// nodes on one machine and one node on another.
     boolean podsNeverShareAMachine() {
         return keptApart().stream().anyMatch(term -> "kubernetes.io/hostname".equals(term.getTopologyKey()));
     }
@@ -233,7 +236,8 @@ final class Meaning {
                 .anyMatch(constraint -> "topology.kubernetes.io/zone".equals(constraint.getTopologyKey()));
     }
 
-    /// Three pods get three zones, a fourth one may share a zone, and none runs where the zone is unknown.
+    /// Checks that three pods run in three zones. A fourth pod may share a zone. No pod may run on a machine whose
+    /// zone is unknown.
     boolean podsFillThreeZones() {
         String zone = "topology.kubernetes.io/zone";
         return keptApart().stream().noneMatch(term -> zone.equals(term.getTopologyKey()))
@@ -263,7 +267,7 @@ final class Meaning {
         return manifests.pod().getTopologySpreadConstraints();
     }
 
-    /// What no two pods may have in common.
+    /// Returns the required anti-affinity terms, which say what no two pods may share.
     private List<V1PodAffinityTerm> keptApart() {
         var affinity = manifests.pod().getAffinity();
         List<V1PodAffinityTerm> terms = affinity == null || affinity.getPodAntiAffinity() == null
@@ -272,7 +276,7 @@ final class Meaning {
         return terms == null ? List.of() : terms;
     }
 
-    /// The field of the pod that a variable shows.
+    /// Returns the path of the pod field from which an environment variable gets its value.
     private String field(String variable) {
         return container.getEnv().stream()
                 .filter(each -> each.getName().equals(variable) && each.getValueFrom() != null)

@@ -32,14 +32,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/// Checks the rendered overlays, and that alerts and dashboard ask for metrics that exist.
+/// Checks the rendered overlays. Also checks that the alerts and the dashboard query only metrics that exist.
 final class OverlayTest {
 
     private static final @Nullable String OBSTACLE = Rendering.obstacle();
     private static final Path BACKUP = Path.of("k8s/backup");
     private static final Path MONITORING = Path.of("k8s/components/monitoring");
     private static final String RUNBOOKS = "src/docs/runbooks.md";
-    /// Kinds of the Prometheus operator, which the client library does not know.
+    /// The resource kinds of the Prometheus operator, which the client library does not know.
     private static final Set<String> OPERATOR_KINDS = Set.of("ServiceMonitor", "PrometheusRule");
     private static final Pattern METRIC = Pattern.compile("(?:murmur|jvm|process|system)_[a-z0-9_]+");
 
@@ -61,7 +61,7 @@ final class OverlayTest {
         assertEquals("raft", protocolOf(manifests("raft")));
     }
 
-    /// A variable wins over the file.
+    /// Returns the protocol of the default namespace. An environment variable overrides the file.
     private static String protocolOf(Manifests manifests) {
         String file = manifests.configMaps().getFirst().getData().get("murmur.conf");
         return manifests.pod().getContainers().getFirst().getEnv().stream()
@@ -77,15 +77,15 @@ final class OverlayTest {
         assertFalse(new Meaning(manifests("monitoring")).podsFillThreeZones());
     }
 
-    /// A pod does not know its zone, and might take a second replica of a key into it.
+    /// A pod does not know its zone. If it joined at once, it might put a second replica of a key into that zone.
     @Test
     void furtherPodsWaitForAPlanOnlyWithZones() {
         assertFalse(new Meaning(manifests("zones")).furtherPodsGetDataAtOnce());
         assertTrue(new Meaning(manifests("monitoring")).furtherPodsGetDataAtOnce());
     }
 
-    /// The job copies the volume of the pod that goes first when the StatefulSet is scaled down, and nothing takes its
-    /// pod for a node.
+    /// The job copies the volume of the pod that is removed first when the StatefulSet is scaled down. The job's
+    /// own pod must not be mistaken for a node.
     @Test
     void backupCopiesTheVolumeOfTheLastPod() throws IOException {
         Manifests base = manifests("monitoring");
@@ -105,7 +105,7 @@ final class OverlayTest {
         assertEquals(Set.of(last, own), claims(shell.getSpec()), "volumes of the shell");
     }
 
-    /// The job runs beside the nodes, and its arguments are those of the program.
+    /// The job runs alongside the nodes, and its arguments must be valid for the program.
     @Test
     void onlineBackupUsesNoVolumeOfANode() {
         Manifests backup = Manifests.strictly(rendered(Path.of("k8s/online-backup")));
@@ -190,7 +190,7 @@ final class OverlayTest {
         assertEquals(OPERATOR_KINDS, kinds);
     }
 
-    /// For whoever runs Prometheus without the operator, by the command of the page.
+    /// Runs the documented command for users who run Prometheus without the operator.
     @Test
     void thePageTakesTheRulesOutOfTheirFrame() throws Exception {
         String command = Files.readString(Path.of("src/docs/metrics.md"))

@@ -11,7 +11,7 @@ final class Rendering {
 
     private Rendering() {}
 
-    /// Returns why nothing can be rendered here, or null if it can.
+    /// Returns the reason why manifests cannot be rendered on this machine, or null if they can.
     static @Nullable String obstacle() {
         try {
             String version = run(List.of("kubectl", "version", "--client"));
@@ -21,7 +21,7 @@ final class Rendering {
         }
     }
 
-    /// Renders the manifests of one folder, as YAML documents in one text.
+    /// Renders the manifests of one directory, and returns all YAML documents in one string.
     static String of(Path folder) {
         try {
             return run(List.of("kubectl", "kustomize", folder.toString()));

@@ -1,8 +1,8 @@
-/// Checks the Kubernetes manifests without a cluster, as kustomize renders them.
+/// Checks the Kubernetes manifests as kustomize renders them, without a cluster.
 ///
-/// Entry: [ManifestTest]. [Manifests] refuses what strict validation refuses (unknown and missing fields, wrong
-/// types, duplicate keys), [Meaning] what a schema cannot express. The tests are skipped where kubectl with
-/// kustomize 5 is missing.
+/// Start with [ManifestTest]. [Manifests] rejects the errors that strict validation finds: unknown and missing
+/// fields, wrong types and duplicate keys. [Meaning] checks properties that a schema cannot express. The tests are
+/// skipped if kubectl with kustomize 5 is not installed.
 @NullMarked
 package io.murmur.k8s;
 
