@@ -17,10 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// The choice of a protocol from given measurements.
+/// Tests which protocol the advisor recommends for given measurements.
 final class AdvisorTest {
 
-    /// @param millis the mean latency of each protocol, in their order
+    /// @param millis the mean latency of each protocol, in the order of [Protocol], separated by spaces
     private static Advisor advisorOf(String millis, @Nullable Protocol failing) {
         List<LabResult.OfProtocol> measured = new ArrayList<>();
         List<LabResult.UnderFault> underFault = new ArrayList<>();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The verdict on a fault from 100 ms to 1,000 ms at node 0.
+/// Tests the verdict on a history with a fault at node 0 that lasts from 100 ms to 1,000 ms.
 final class FaultHistoryTest {
 
     private static final FaultTimes TIMES = new FaultTimes(0, 0, 100_000_000, 1_000_000_000, 1_000_000_000);

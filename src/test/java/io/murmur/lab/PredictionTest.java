@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Predictions for the profile `usa`, whose nodes are Virginia (0), Ohio (1) and Oregon (2).
+/// Tests the latency predictions for the profile `usa`, whose nodes are Virginia (0), Ohio (1) and Oregon (2).
 final class PredictionTest {
 
     @ParameterizedTest

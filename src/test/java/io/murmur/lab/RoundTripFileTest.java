@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Files with round trips, as people save them.
+/// Tests parsing files of round-trip times in the various formats and encodings that users save.
 final class RoundTripFileTest {
 
     private static final String PLAIN = "Paris, São Paulo, 18.5\nParis, Oslo, 30\nOslo, São Paulo, 40\n";

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The files that `murmur dev` writes for its nodes and reads from them.
+/// Tests the files that `murmur dev` writes for its nodes and reads from them.
 final class DevDirectoryTest {
 
     @TempDir
@@ -105,7 +105,8 @@ final class DevDirectoryTest {
         assertEquals("[ACTIVE, ACTIVE, ACTIVE]", protocols("murmur.storage.lanes = 1", Map.of()));
     }
 
-    /// The protocols of keys that begin with `carts:`, `raft:` and `active:` after a start with these settings.
+    /// Writes the configuration with these settings, and returns the protocols of keys that begin with `carts:`,
+    /// `raft:` and `active:`.
     private String protocols(String shared, Map<String, String> environment) throws Exception {
         folder.write(nodes(3), Files.writeString(temporary.resolve("shared.conf"), shared), environment, false);
         NodeSettings settings = NodeSettings.load(nodes(1).getFirst().config(), environment);

@@ -7,7 +7,7 @@ import java.io.StringWriter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What `murmur dev` prints while its nodes change state.
+/// Tests what `murmur dev` prints while its nodes change state.
 final class StatusDisplayTest {
 
     private final StringWriter written = new StringWriter();

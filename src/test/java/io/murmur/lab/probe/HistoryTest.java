@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The checks of a history, each with one that it must reject.
+/// Tests each check of a history, including a history that the check must reject.
 final class HistoryTest {
 
     private final Records raft = new Records(Protocol.RAFT);

@@ -2,7 +2,7 @@ package io.murmur.lab.probe;
 
 import java.util.List;
 
-/// Recorded operations for tests. Times are in milliseconds.
+/// Creates recorded operations for tests. Times are in milliseconds.
 public final class Records {
 
     private final Item item;

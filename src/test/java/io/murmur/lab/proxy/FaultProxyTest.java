@@ -40,7 +40,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// The proxy between sockets that stand for three nodes. `PlaygroundIT` has it between real ones.
+/// Tests the proxy between plain sockets that represent three nodes. `PlaygroundIT` tests it between real nodes.
 @Timeout(60)
 final class FaultProxyTest {
 
@@ -86,7 +86,7 @@ final class FaultProxyTest {
         return connection;
     }
 
-    /// A frame with its length, which announces this port.
+    /// Returns a length-prefixed frame in which `node` announces `port`.
     private static byte[] frameOf(int node, int port) {
         FrameHeader header =
                 new FrameHeader(ClusterId.NONE, new Envelope.Peer(new NodeId(100 + node), 1, 1), null, 1, 1);
