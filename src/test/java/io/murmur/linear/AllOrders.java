@@ -3,7 +3,7 @@ package io.murmur.linear;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Tries all orders of a small history: slow, and so simple that it can be believed.
+/// A reference checker that tries all orders of a small history. It is slow, but simple enough to trust.
 final class AllOrders {
 
     private AllOrders() {}

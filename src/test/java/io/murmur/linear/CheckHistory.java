@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// The command line of the checker.
+/// The command that runs the linearizability checker on a history file.
 @Command(
         name = "load-tests/run check-history",
         mixinStandardHelpOptions = true,

@@ -22,7 +22,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 
-/// Histories as JSON lines, in the format of `src/docs/testing.md`, "Histories".
+/// Reads and writes histories as JSON lines, in the format of `src/docs/testing.md`, "Histories".
 public final class HistoryFile {
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
@@ -104,7 +104,7 @@ public final class HistoryFile {
 
     /// Reads a file in UTF-8, or in UTF-16 with a byte-order mark.
     ///
-    /// @throws IllegalArgumentException naming the line that is not understood, and the cause
+    /// @throws IllegalArgumentException if a line cannot be parsed. The message names the line and the cause.
     public static List<Operation> read(Path file) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         Charset charset = StandardCharsets.UTF_8;

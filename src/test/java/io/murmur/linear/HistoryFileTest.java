@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What is written is read again, files are taken as people save them, and what is not understood is named.
+/// Tests that written histories can be read back, that common encodings are accepted, and that parse errors name
+/// their line and cause.
 final class HistoryFileTest {
 
     private static final String SET =

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Histories that the checker must reject, and others that look alike and that it must accept. Times are small numbers.
+/// Tests histories that the checker must reject, and similar histories that it must accept. Timestamps are small
+/// numbers.
 final class LinearizabilityCheckerTest {
 
     private static final Reply ONE = Reply.number(1);
@@ -148,7 +149,9 @@ final class LinearizabilityCheckerTest {
         assertEquals(new Verdict.Right(), checker.check(history));
     }
 
-    /// @param operations that explain it
+    /// Asserts that the checker rejects the history.
+    ///
+    /// @param operations the expected number of operations in the counterexample
     private void rejects(int operations, String... possible) {
         Verdict.Wrong wrong = assertInstanceOf(Verdict.Wrong.class, checker.check(history));
         assertEquals(operations, wrong.stretch().size(), wrong::toString);

@@ -13,12 +13,13 @@ import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/// A history that is right: commands that the engine ran one after the other, while their clients waited.
+/// Generates random linearizable histories. The engine executes the commands one at a time, each while its client is
+/// waiting for the reply.
 ///
-/// @param clients each waits for an answer before it sends the next operation
-/// @param keys how many there are
-/// @param linkedPercent operations on several keys
-/// @param lostPercent operations without an answer; half of them take effect
+/// @param clients the number of clients. Each client waits for a reply before it sends its next operation.
+/// @param keys the number of keys
+/// @param linkedPercent the percentage of operations on several keys
+/// @param lostPercent the percentage of operations that get no reply. Half of them take effect.
 record RandomHistory(int clients, int keys, int linkedPercent, int lostPercent) {
 
     private static final int STEP_NANOS = 100;

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// Random histories, judged by the checker, and small ones by trying all orders, too. `-Dmurmur.seeds=100000` tries
-/// more.
+/// Runs the checker on random histories. For small histories, compares its verdict with the result of trying all
+/// orders. `-Dmurmur.seeds=100000` tries more histories.
 final class RandomHistoryTest {
 
     private static final int SEEDS = Integer.getInteger("murmur.seeds", 1_000);
@@ -25,7 +25,7 @@ final class RandomHistoryTest {
             RandomHistory kind = new RandomHistory(2 + random.nextInt(3), 1 + random.nextInt(3), 20, 20);
             List<Operation> history = kind.of(2 + random.nextInt(5), random);
             assertEquals(new Verdict.Right(), checker.check(history), "seed " + seed);
-            // The answer of another operation may be possible here, too.
+            // The reply of another operation may also be valid for the changed operation.
             change(history, answerOf(history.get(random.nextInt(history.size()))), random);
             boolean isRight = AllOrders.anyFits(history);
             wrong += isRight ? 0 : 1;
@@ -51,7 +51,7 @@ final class RandomHistoryTest {
         return operation.outcome() instanceof Operation.Outcome.Answered(_, var answer) ? answer : Reply.number(1);
     }
 
-    /// Gives one operation another answer.
+    /// Replaces the reply of one operation.
     private static void change(List<Operation> history, Reply answer, Random random) {
         List<Integer> answered = new ArrayList<>();
         for (int i = 0; i < history.size(); i++) {
