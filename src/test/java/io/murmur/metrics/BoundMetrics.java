@@ -65,7 +65,7 @@ final class BoundMetrics {
         return metrics;
     }
 
-    /// The first kind of event has happened once, the second twice, and so on.
+    /// Returns statistics in which the first kind of event has happened once, the second kind twice, and so on.
     private static PaxosStatistics decided() {
         PaxosStatistics paxos = new PaxosStatistics();
         List<PaxosMeter.Event> events = List.of(PaxosMeter.Event.values());
@@ -105,7 +105,7 @@ final class BoundMetrics {
         return server;
     }
 
-    /// The count for each reason to drop a frame is the length of its name.
+    /// Returns frame statistics in which the count for each drop reason is the length of the reason's name.
     private static FrameStatistics exchanged() {
         FrameStatistics frames = new FrameStatistics();
         for (int i = 0; i < 21; i++) {

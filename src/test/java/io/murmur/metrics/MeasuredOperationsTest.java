@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// The test answers the operations in place of a coordinator, and controls the clock.
+/// Tests how client operations are measured. The test completes the operations in place of a coordinator, and
+/// controls the clock.
 final class MeasuredOperationsTest {
 
     private final NodeMetrics metrics = new NodeMetrics();

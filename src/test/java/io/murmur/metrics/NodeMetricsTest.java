@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// The exported metrics of a node, parsed strictly.
+/// Tests the metrics that a node exports, using a strict parser.
 final class NodeMetricsTest {
 
     private static final String OF_KEYS_AND_CLOCKS =
@@ -156,7 +156,8 @@ final class NodeMetricsTest {
         assertFalse(page().families().containsKey(name));
     }
 
-    /// Each series takes memory on a Prometheus server. Nine in ten count operations by kind, result and time.
+    /// Each series uses memory on a Prometheus server. Nine out of ten series count operations by kind, result and
+    /// duration.
     @Test
     void limitsTheNumberOfSeries() {
         for (OperationKind kind : OperationKind.values()) {
@@ -170,7 +171,8 @@ final class NodeMetricsTest {
         assertTrue(series < 1_308, () -> series + " series");
     }
 
-    /// A node has 21 series, a namespace 17 whatever its number of groups, and each follower in it 2.
+    /// A node has 21 series. Each namespace adds 17, regardless of its number of groups. Each follower in a
+    /// namespace adds 2.
     @Test
     void limitsTheNumberOfRaftSeries() {
         assertEquals(21 + 17 + 2, seriesOf(name -> name.startsWith("murmur_raft_")));

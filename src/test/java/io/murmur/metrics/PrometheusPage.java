@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Parses the text format of Prometheus strictly. Any line that is no comment, type or sample is refused.
+/// A strict parser for the Prometheus text format. It rejects any line that is not a comment, a type or a sample.
 final class PrometheusPage {
 
     private static final Pattern HELP = Pattern.compile("# HELP ([a-z][a-z0-9_]*) (\\S.*)");
@@ -75,7 +75,7 @@ final class PrometheusPage {
         return Objects.requireNonNull(families.get(name), () -> "no family " + name + " in " + families.keySet());
     }
 
-    /// The value of a sample. Its labels must be in the order of the page.
+    /// Returns the value of a sample. The labels must be given in the same order as on the page.
     double sample(String family, String sample) {
         return Objects.requireNonNull(
                 family(family).samples().get(sample),
