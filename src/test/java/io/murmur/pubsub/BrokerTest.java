@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
-/// What brokers promise across nodes, while frames are lost and nodes come and go.
+/// Tests the delivery guarantees of brokers across nodes, while frames are lost and nodes fail and return.
 class BrokerTest {
 
     private static final Topic NEWS = channel("news");
@@ -31,7 +31,8 @@ class BrokerTest {
         return nodes.await(nodes.at(node).publish(NEWS, Value.of(payload).bytes()));
     }
 
-    /// Publishers take turns, each with a pipeline. So all subscribers must see one order, from their confirmation on.
+    /// Publishers take turns, and each sends a pipeline of messages. All subscribers must therefore see the same
+    /// order, starting when their subscription is confirmed.
     @Test
     void deliversEachMessageOnceAndInOrderFromTheConfirmationOn() {
         for (long seed = 0; seed < Long.getLong("murmur.pubsub.seeds", 20); seed++) {

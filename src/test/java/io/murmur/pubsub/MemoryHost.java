@@ -5,7 +5,7 @@ import io.murmur.machine.NodeId;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
-/// The node of a broker in tests. It stores in memory.
+/// A broker host for tests that keeps its state in memory.
 public final class MemoryHost implements Broker.Host {
 
     private final BiConsumer<NodeId, BrokerFrame> network;
@@ -15,7 +15,7 @@ public final class MemoryHost implements Broker.Host {
         this.network = network;
     }
 
-    /// A broker that knows no other node.
+    /// Returns a broker that knows no other node.
     public static Broker alone(BrokerSettings settings) {
         return new Broker(settings, 1, (_, _) -> {}, new MemoryHost((_, _) -> {}));
     }

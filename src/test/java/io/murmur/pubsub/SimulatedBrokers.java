@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
-/// Brokers on one thread in virtual time, on a network that loses, delays and repeats frames.
+/// Runs brokers on one thread in virtual time. The simulated network loses, delays and duplicates frames.
 final class SimulatedBrokers implements Loop {
 
     private static final long WAIT_MILLIS_MAX = 60_000;
@@ -48,18 +48,18 @@ final class SimulatedBrokers implements Loop {
         return brokers[node];
     }
 
-    /// Starts a new process of a node, which knows no other one before [#notice].
+    /// Starts a new process for a node. The node knows no other node until [#notice] is called.
     void start(int node) {
         boots[node] = random.nextLong();
         brokers[node] = new Broker(settings, boots[node], this, hosts.get(node));
     }
 
-    /// Loses all frames to and from one node; -1 for none.
+    /// Drops all frames to and from the given node. Pass -1 to stop dropping them.
     void silence(int node) {
         silent = node;
     }
 
-    /// Lets membership notice who is there.
+    /// Notifies each broker which other nodes are reachable.
     void notice() {
         for (int node = 0; node < brokers.length; node++) {
             for (int other = 0; other < brokers.length; other++) {
@@ -104,7 +104,7 @@ final class SimulatedBrokers implements Loop {
         }
     }
 
-    /// A client whose subscription to a channel is confirmed.
+    /// Subscribes a new client to a channel, and returns it after the subscription is confirmed.
     Client subscribe(int node, Topic channel) {
         Client client = new Client(brokers[node]);
         await(client.subscriber.subscribe(List.of(channel)));
@@ -112,7 +112,7 @@ final class SimulatedBrokers implements Loop {
         return client;
     }
 
-    /// A connection that keeps what it is sent.
+    /// A client connection that records the bytes sent to it.
     final class Client implements Subscriber.Outlet, ByteSink {
         final Subscriber subscriber;
         boolean reads = true;
@@ -123,7 +123,7 @@ final class SimulatedBrokers implements Loop {
             subscriber = broker.subscriber(this);
         }
 
-        /// A message has seven lines, and the last one is its payload.
+        /// Returns the payloads received. A message has seven lines, and the last line is its payload.
         List<String> payloads() {
             List<String> lines =
                     received.toString(StandardCharsets.UTF_8).lines().toList();
