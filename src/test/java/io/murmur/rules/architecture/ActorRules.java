@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// What an actor declares, and what it must not do. An actor is a class that extends a Pekko behavior.
+/// Rules for what an actor must declare and what it must not do. An actor is a class that extends a Pekko behavior.
 final class ActorRules {
 
     private static final String BEHAVIOR = "org.apache.pekko.actor.typed.Behavior";
@@ -87,7 +87,7 @@ final class ActorRules {
                         : Stream.of());
     }
 
-    /// Deciders create outputs. Only runners may inspect one, through an accessor or `instanceof`.
+    /// Deciders create outputs. Only runners may inspect an output, through an accessor or `instanceof`.
     static ArchRule onlyRunnersMatchOnOutputs(String root) {
         Modules modules = new Modules(root);
         String output = root + ".machine.Output";

@@ -28,7 +28,8 @@ final class ArchitectureTest {
     private static final String FIXTURES = "io.murmur.rules.fixtures";
     private static final Pattern COMPILED_WITH_TESTS = Pattern.compile("/target/test-classes/([^$.]+)");
 
-    /// Not static, since the imported classes would occupy much of the heap during all later tests.
+    /// The classes of the program. The field is not static, because the imported classes would occupy much of the
+    /// heap during all later tests.
     private final JavaClasses program = new ClassFileImporter()
             .withImportOption(ArchitectureTest::isProduct)
             .importPackages(ROOT);
@@ -70,7 +71,8 @@ final class ArchitectureTest {
         assertTrue(program.stream().anyMatch(type -> type.getPackageName().startsWith(ROOT + ".client")));
     }
 
-    /// The client and the examples are compiled with the tests, so only the place of its source tells what a class is.
+    /// Returns whether a class belongs to the product. The client and the examples are compiled with the tests, so
+    /// only the location of the source file distinguishes them from tests.
     private static boolean isProduct(Location location) {
         Matcher compiled = COMPILED_WITH_TESTS.matcher(location.asURI().toString());
         return !compiled.find()

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Language features and calls that our code does not use. Some of the rules hold for tests, too.
+/// Rules that forbid certain language features and calls. Some of the rules also apply to tests.
 final class CodeRules {
 
     private static final List<String> STREAMS = List.of("out", "err");
@@ -87,7 +87,8 @@ final class CodeRules {
         return classesShould("not print stack traces", type -> calls(type, Throwable.class, "printStackTrace"));
     }
 
-    /// Holds for tests, too. They wait for a condition with a time limit, or use virtual time.
+    /// Forbids sleeping. This rule also applies to tests, which must wait for a condition with a timeout or use
+    /// virtual time.
     static ArchRule noSleep(String root) {
         return classesShould(
                 "not sleep: wait for a condition, or move virtual time", type -> calls(type, Thread.class, "sleep"));

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The functional core must depend on its inputs alone, so that a seed gives the same run on every JVM.
+/// Rules that keep the functional core deterministic. The core must depend only on its inputs, so that a seed gives
+/// the same run on every JVM.
 final class CoreRules {
 
     private static final String[] PURE_MODULES = {
@@ -44,8 +45,8 @@ final class CoreRules {
             "java.util.zip",
             "org.jspecify.annotations");
 
-    /// Types of pure packages that are not pure: they start threads, query the machine, or have an iteration
-    /// order that changes.
+    /// Impure types in otherwise pure packages. They start threads, query the machine, or have an unstable
+    /// iteration order.
     private static final List<String> IMPURE_TYPES = List.of(
             "java.lang.Process",
             "java.lang.ProcessBuilder",
@@ -64,8 +65,8 @@ final class CoreRules {
             "java.util.Timer",
             "java.util.WeakHashMap");
 
-    /// Calls that read a clock, draw a random number, start a thread, or create a collection with a different
-    /// order after each start.
+    /// Calls that read a clock, draw a random number, start a thread, or create a collection whose order differs
+    /// between runs.
     private static final List<String> IMPURE_CALLS = List.of(
             "java.lang.Math.random",
             "java.lang.Object.notify",
@@ -94,8 +95,8 @@ final class CoreRules {
             "java.util.stream.Collectors.toUnmodifiableSet",
             "java.util.stream.Stream.parallel");
 
-    /// Collectors that create a `HashMap` unless they get a factory, with the number of parameters that they
-    /// have with one.
+    /// Collectors that create a `HashMap` unless they are given a map factory. Each is listed with the number of
+    /// parameters of the overload that takes a factory.
     private static final String TO_MAP = "java.util.stream.Collectors.toMap";
     private static final int TO_MAP_WITH_FACTORY = 4;
     private static final String GROUPING_BY = "java.util.stream.Collectors.groupingBy";

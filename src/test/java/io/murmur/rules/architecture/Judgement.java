@@ -20,7 +20,7 @@ final class Judgement extends ArchCondition<JavaClass> {
         this.faults = faults;
     }
 
-    /// A rule that reads "classes should `description`". A module without classes does not break it.
+    /// Returns a rule that reads "classes should `description`". A module without classes does not break the rule.
     static ArchRule classesShould(String description, Function<JavaClass, Stream<String>> faults) {
         return classes().should(new Judgement(description, faults)).allowEmptyShould(true);
     }

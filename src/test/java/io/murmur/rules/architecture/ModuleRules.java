@@ -9,7 +9,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Modules, their allowed dependencies, and the modules that may use each third-party library.
+/// Rules for modules, their allowed dependencies, and the modules that may use each third-party library.
 final class ModuleRules {
 
     private static final List<String> FORBIDDEN = List.of(

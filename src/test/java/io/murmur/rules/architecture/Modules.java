@@ -8,15 +8,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The modules of the program and their allowed dependencies: a row for each module, with the modules that it
-/// may use.
+/// The table of the program's modules. Each row names a module and the modules that it may use.
 ///
-/// Each new module needs a row. A module includes the packages below it, unless some of those are modules
-/// themselves; then each of them needs a row. Rows hold names below the root package, so the same table serves
-/// for the fixtures.
+/// Each new module needs a row. A module includes its subpackages, unless some of them are modules themselves. In
+/// that case, each subpackage needs a row. Names are relative to the root package, so the same table works for the
+/// fixtures.
 final class Modules {
 
-    /// Stands for the modules that have one of these names or lie below one.
+    /// A wildcard for the modules that are listed in [#CORE] or are subpackages of one of them.
     private static final String ANY_CORE = "core.*";
 
     private static final List<String> CORE =
@@ -74,7 +73,7 @@ final class Modules {
 
         module("resp", "bytes");
         module("engine", "bytes", "machine", "encoding", "resp");
-        // Apart from the engine, which uses the JDK only.
+        // Scripting is separate from the engine, because the engine uses only the JDK.
         module("script", "bytes", "machine", "access.rules", "resp", "engine");
         module("pubsub", ANY_CORE, "resp");
         module("tracking", ANY_CORE);
@@ -120,7 +119,7 @@ final class Modules {
                 "actor.coordinator",
                 "tls");
         module("server.http", "access", ANY_CORE, "consensus", "actor.coordinator", "tls");
-        // Reads the statistics of everything that it measures.
+        // The metrics module reads the statistics of every module that it measures.
         module(
                 "metrics",
                 ANY_CORE,
@@ -141,7 +140,7 @@ final class Modules {
         module("linear", "machine", "resp", "engine", "access");
         module("sim", ANY_CORE);
         module("node", ANYTHING);
-        // These run in the process of a command, as clients of the nodes.
+        // These modules run in the process of a command, as clients of the nodes.
         module("tool", "machine", "resp", "tls", "server.http", "node");
         module(
                 "backup",
@@ -185,7 +184,7 @@ final class Modules {
         ALLOWED.put(name, Arrays.asList(seen));
     }
 
-    /// A pure protocol, which may also use the base.
+    /// Declares a pure protocol module. It may use the base modules in addition to `seen`.
     private static void protocol(String name, String... seen) {
         ALLOWED.put(
                 name,
@@ -193,7 +192,8 @@ final class Modules {
                         .toList());
     }
 
-    /// A leaderless protocol, which may also use replicas and all that they are made of.
+    /// Declares a leaderless protocol module. It may also use the replica module and the modules that replicas are
+    /// built from.
     private static void leaderless(String name, String... seen) {
         Stream<String> below = Stream.of(
                 "encoding",
@@ -210,7 +210,7 @@ final class Modules {
         return type.getPackageName().equals(root) || type.getPackageName().startsWith(root + ".");
     }
 
-    /// The module of a class, or null if it belongs to none.
+    /// Returns the module of a class, or null if the class belongs to no module.
     @Nullable
     String moduleOf(JavaClass type) {
         String name = type.getPackageName();
@@ -225,13 +225,13 @@ final class Modules {
         return null;
     }
 
-    /// Whether `type` belongs to one of `modules` or to a package below. Each is a name or a prefix such as
-    /// `cluster`.
+    /// Returns whether `type` belongs to one of `modules` or to one of their subpackages. Each entry is a module
+    /// name or a prefix such as `cluster`.
     boolean isIn(JavaClass type, String... modules) {
         return Arrays.stream(modules).anyMatch(module -> isUnder(type.getPackageName(), root + "." + module));
     }
 
-    /// Whether a class of module `from` may use `target`, a class of module `to`.
+    /// Returns whether a class of module `from` may use `target`, a class of module `to`.
     boolean maySee(String from, String to, JavaClass target) {
         return from.equals(to)
                 || ALLOWED.getOrDefault(from, List.of()).stream().anyMatch(seen -> matches(seen, to, target));
@@ -246,7 +246,8 @@ final class Modules {
         };
     }
 
-    /// Actors may use only each other's commands and replies.
+    /// Returns whether `target` is a command or a reply of an actor. An actor may use no other types of another
+    /// actor.
     private static boolean isDialogue(JavaClass target) {
         String name = target.getName();
         return name.contains("$Command") || name.contains("$Reply");

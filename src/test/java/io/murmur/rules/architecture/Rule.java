@@ -40,12 +40,12 @@ import java.util.function.Function;
 
 /// One rule about dependencies and calls.
 ///
-/// @param name shown in test reports
+/// @param name the name shown in test reports
 /// @param factory creates the rule for the modules below a root package
 /// @param fixtures the classes that the rule must reject
 record Rule(String name, Function<String, ArchRule> factory, List<Class<?>> fixtures) {
 
-    /// All rules.
+    /// Returns all rules.
     static List<Rule> all() {
         return List.of(
                 rule(ModuleRules::everyClassHasAModule, LivesNowhere.class),
@@ -92,7 +92,7 @@ record Rule(String name, Function<String, ArchRule> factory, List<Class<?>> fixt
         return new Rule(factory.apply("any").getDescription(), factory, List.of(fixtures));
     }
 
-    /// The rule for the modules below `root`.
+    /// Returns the rule for the modules below `root`.
     ArchRule under(String root) {
         return factory.apply(root);
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
-/// Users get the client with the versions that it is tested with.
+/// Checks that users get the client with the same library versions that it is tested with.
 final class ClientPomTest {
 
     private final XPath xpath = XPathFactory.newDefaultInstance().newXPath();
@@ -39,7 +39,7 @@ final class ClientPomTest {
         }
     }
 
-    /// This covers the libraries whose versions the server takes from Pekko.
+    /// This test covers the libraries whose versions the server inherits from Pekko.
     @Test
     void dependsOnTheJarsThatTheTestsRunWith() throws Exception {
         String classPath = System.getProperty("java.class.path");

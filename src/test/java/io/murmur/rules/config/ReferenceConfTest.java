@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Every key of Murmur in `reference.conf` has a comment directly above it. Profiles only override keys that
-/// exist.
+/// Checks that every Murmur key in `reference.conf` has a comment directly above it, and that profiles override only
+/// existing keys.
 final class ReferenceConfTest {
 
     private static final String OURS = "murmur.";
-    /// What profiles expect in the environment.
+    /// The environment variables that profiles expect.
     private static final Config VARIABLES =
             ConfigFactory.parseString("POD_NAMESPACE = default, MURMUR_NODE_NAME = murmur-0");
 
@@ -86,8 +86,8 @@ final class ReferenceConfTest {
                 .toList();
     }
 
-    /// Keys that `reference.conf` does not define. A key without a default value is null there and counts as
-    /// defined.
+    /// Returns the keys of the profile that `reference.conf` does not define. A key without a default value is null
+    /// there and counts as defined.
     private static List<String> unknown(Config profile) {
         return profile.entrySet().stream()
                 .map(Map.Entry::getKey)

@@ -1,6 +1,6 @@
 /// Checks that `reference.conf` documents every key that it defines.
 ///
-/// Entry: [ReferenceConfTest]. Allowed values are checked where settings are read.
+/// Start with [ReferenceConfTest]. Allowed values are checked by the code that reads the settings.
 @NullMarked
 package io.murmur.rules.config;
 

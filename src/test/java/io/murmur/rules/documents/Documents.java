@@ -18,13 +18,14 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The documents of a repository, and the comments, scripts and settings that refer to them.
+/// Finds broken references in the documents of a repository, and in the comments, scripts and settings that refer to
+/// them.
 final class Documents {
 
-    /// Without `target`, where other tests write at the same time.
+    /// The paths to scan. `target` is excluded, because other tests write to it at the same time.
     private static final List<String> READ =
             List.of("README.md", "pom.xml", ".ci", "bin", "config", "k8s", "load-tests", "src");
-    /// Reports, binary files, and the examples of this package.
+    /// The directories to skip: reports, binary files, and the examples in this package.
     private static final Set<String> SKIPPED = Set.of("results", "golden", "documents");
     private static final Pattern TEXT = Pattern.compile("[^.]+|.*\\.(?:md|java|conf|txt|yaml|xml)");
     private static final Path ROOT_PACKAGE = Path.of("io/murmur");
@@ -36,10 +37,12 @@ final class Documents {
     private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```\\n(murmur[ .].*?)^```$");
     private static final Pattern COMMAND = Pattern.compile("bin/murmur (?!help)([a-z]+)");
     private static final Pattern TEST = Pattern.compile("`([A-Z]\\w+[a-z](?:Test|IT))`");
-    /// A package below the root package, or a class in one, with dots or slashes: `cluster.ring.Placement`.
+    /// Matches a package below the root package, or a class in such a package, written with dots or slashes:
+    /// `cluster.ring.Placement`.
     private static final Pattern CODE = Pattern.compile("`([a-z]+(?:\\.\\w+)*|[a-z]+(?:/\\w+)*)`");
     private static final Pattern COMMENT_BREAK = Pattern.compile("\\n\\s*(?:///?|#)\\s*");
-    /// A page with its path from the root, and perhaps one of its headings: `src/docs/page.md`, "Heading".
+    /// Matches the path of a page from the root, optionally followed by one of its headings: `src/docs/page.md`,
+    /// "Heading".
     private static final Pattern MENTION =
             Pattern.compile("(?<![\\w(/.-])((?:[\\w.-]+/)*[\\w-]+\\.md)\\b(?:`?, \"([^\"]+)\")?");
 
@@ -66,8 +69,8 @@ final class Documents {
                 && Stream.of(root.relativize(file).toString().split("/", -1)).noneMatch(SKIPPED::contains);
     }
 
-    /// References in the repository at `root` to pages, headings, settings, packages and classes that do not
-    /// exist.
+    /// Returns the references in the repository at `root` to pages, headings, settings, packages and classes that
+    /// do not exist.
     static List<String> brokenReferences(Path root) throws IOException {
         Documents documents = new Documents(root);
         Config settings = ConfigFactory.parseFile(
@@ -100,7 +103,7 @@ final class Documents {
             Config config = ConfigFactory.parseString(example.group(1));
             judge(config.entrySet().stream().allMatch(entry -> isSetting(settings, entry.getKey())), file, example);
         });
-        // Each command has a package of its name, except that `import` is a keyword of Java.
+        // Each command has a package with the same name. The exception is `import`, which is a Java keyword.
         each(
                 COMMAND,
                 text,
@@ -112,7 +115,7 @@ final class Documents {
         });
     }
 
-    /// Whether the setting exists. Namespaces and users may have any name.
+    /// Returns whether the setting exists. Namespaces and users may have any name.
     private static boolean isSetting(Config settings, String path) {
         return settings.hasPathOrNull(
                 path.replaceFirst("^murmur\\.(namespaces|access\\.users)\\.[a-z-]+", "murmur.$1.default"));
@@ -137,7 +140,7 @@ final class Documents {
         return HEADING.matcher(prose).results().map(heading -> heading.group(1)).toList();
     }
 
-    /// The anchors that GitHub derives from headings.
+    /// Returns the anchors that GitHub derives from the headings of a page.
     private List<String> anchors(Path page) {
         return headings(page).stream()
                 .map(heading -> heading.toLowerCase(Locale.ROOT)

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// Compares `src/docs/messages.md` with the program: what it quotes is printed by the program, and whatever the program
-/// prints for operators is there.
+/// Compares `src/docs/messages.md` with the program. The program must contain every message that the page quotes, and
+/// the page must quote every message that the program prints for operators.
 final class MessagesPageTest {
 
     private static final Path PAGE = Path.of("src/docs/messages.md");
@@ -28,14 +28,14 @@ final class MessagesPageTest {
                 .toList();
     }
 
-    /// Quoted messages that the program does not have.
+    /// Returns the quoted messages that the program does not contain.
     private static List<String> invented(List<String> quoted, PrintedMessages program) {
         return quoted.stream()
                 .filter(message -> !PrintedMessages.fixedParts(message).stream().allMatch(program::has))
                 .toList();
     }
 
-    /// Messages of the program that are not quoted.
+    /// Returns the messages of the program that the page does not quote.
     private static List<String> missing(List<String> quoted, PrintedMessages program) {
         return program.forOperators().stream()
                 .filter(message -> quoted.stream()

@@ -13,21 +13,22 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// Compares what the pages show of the output of commands with the program: the heads of tables, and sentences that are
-/// always the same.
+/// Compares the sample command output in the manual with the program. It checks table headers and messages that never
+/// vary.
 final class OutputSamplesTest {
 
     private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```\\n(.*?)^ *```$");
     private static final Pattern DIGIT = Pattern.compile("[0-9]");
     private static final int COLUMNS_MIN = 3;
 
-    /// The cells of a line; empty if it is no head of a table. Rows below a head have a number somewhere.
+    /// Returns the cells of a table header, or an empty list if the line is not a header. Data rows always contain
+    /// a digit.
     private static List<String> headIn(String line) {
         List<String> cells = Arrays.asList(line.strip().split(" {2,}", -1));
         return cells.size() < COLUMNS_MIN || DIGIT.matcher(line).find() ? List.of() : cells;
     }
 
-    /// What the samples of a page show, and the program does not have.
+    /// Returns the texts that the samples of a page show but the program does not contain.
     private static List<String> outdated(String page, PrintedMessages program) {
         List<String> found = new ArrayList<>();
         for (String block :

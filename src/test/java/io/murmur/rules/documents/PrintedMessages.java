@@ -18,17 +18,18 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The messages in the sources of the program. What is only known when a message is printed stands in it as [#GAP].
+/// Collects the messages in the program's sources. Parts of a message that are known only at run time are replaced by
+/// [#GAP].
 final class PrintedMessages extends TreeScanner<@Nullable Void, @Nullable Void> {
 
     static final String GAP = "…";
 
     private static final Set<String> LOGGED = Set.of("LOG.warn", "LOG.error");
     private static final Set<String> ERRORS = Set.of("CommandFailed", "StartRefused", "Verdict.Refused");
-    /// Less is a frame around another message.
+    /// The minimum length of the fixed text of a message. Shorter text is only a wrapper around another message.
     private static final int FIXED_MIN = 12;
 
-    /// Where `murmur status` collects its warnings in `found`.
+    /// The package in which `murmur status` collects its warnings, in a variable named `found`.
     private static final String STATUS = "io.murmur.cli.status";
 
     private final List<String> all = new ArrayList<>();
@@ -44,22 +45,24 @@ final class PrintedMessages extends TreeScanner<@Nullable Void, @Nullable Void> 
         }
     }
 
-    /// Whether the program has this text.
+    /// Returns whether a message of the program contains this text.
     boolean has(String fixed) {
         return all.stream().anyMatch(message -> message.contains(fixed));
     }
 
-    /// Whether the program has exactly this text, as it has the head of each column of a table.
+    /// Returns whether the program has a string that equals this text, as it does for each column header of a
+    /// table.
     boolean hasAlone(String text) {
         return all.contains(text);
     }
 
-    /// What a node logs as a warning or an error, what it says when it does not start, and errors of commands.
+    /// Returns the messages for operators: logged warnings and errors, reasons why a node refuses to start, and
+    /// errors of commands.
     List<String> forOperators() {
         return List.copyOf(forOperators);
     }
 
-    /// The parts of a message that are always the same.
+    /// Returns the parts of a message that never vary.
     static List<String> fixedParts(String message) {
         return Arrays.stream(message.split(GAP, -1))
                 .map(String::strip)

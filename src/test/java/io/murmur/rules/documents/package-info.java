@@ -1,7 +1,7 @@
 /// Checks that everything the documents refer to exists: links, headings, settings and classes.
 ///
-/// Entry: [DocumentsTest]. The content of single pages is compared with the program by other tests: those of
-/// metrics, of commands, and of the examples for clients.
+/// Start with [DocumentsTest]. Other tests compare the content of individual pages with the program: the tests of
+/// metrics, of commands, and of the client examples.
 @NullMarked
 package io.murmur.rules.documents;
 

@@ -14,9 +14,9 @@ public final class FormatCommand {
 
     private FormatCommand() {}
 
-    /// With the argument `--check` it changes nothing, and lists the files that it would change.
+    /// Formats the files. With the argument `--check`, changes nothing and lists the files that would change.
     ///
-    /// Exits with 1 if a file cannot be parsed. The others are formatted nevertheless.
+    /// Exits with 1 if a file cannot be parsed. The other files are still formatted.
     public static void main(String[] arguments) throws IOException {
         boolean onlyChecks = List.of(arguments).contains("--check");
         SourceFormatter formatter = new SourceFormatter();

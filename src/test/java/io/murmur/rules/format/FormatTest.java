@@ -70,8 +70,9 @@ final class FormatTest {
         assertEquals("class Untidy{}", Files.readString(untidy));
     }
 
-    /// Checks all sources under `root`, and returns the complaints. A process with C1 alone needs a third less CPU time
-    /// for that than this one, and leaves C2 to the simulations.
+    /// Checks all sources under `root`, and returns the problems found. The check runs in a separate process that
+    /// uses only the C1 compiler. That takes a third less CPU time, and leaves this process's C2 compiler to the
+    /// simulations.
     private static List<String> check(Path root) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -28,8 +28,8 @@ final class SourceFormatter {
     private static final Pattern UNNAMED = Pattern.compile("\\b_\\b");
 
     static {
-        // The compiler first looks here for a class path. Parsing needs none, and with one it would open all
-        // jars for each file.
+        // The compiler first reads this property for a class path. Parsing needs no class path. With a class path,
+        // the compiler would open all jars for each file.
         System.setProperty("env.class.path", "");
     }
 
@@ -37,7 +37,7 @@ final class SourceFormatter {
             .style(JavaFormatterOptions.Style.PALANTIR)
             .build());
 
-    /// The formatted text.
+    /// Returns the formatted text.
     ///
     /// @throws FormatterException if the text is not Java, or a comment has a line of more than 120 columns
     String format(String text) throws FormatterException {
@@ -92,7 +92,7 @@ final class SourceFormatter {
         return replaced.toString();
     }
 
-    /// The starts of all record pattern components of one form, in the order of the text.
+    /// Returns the start offsets of all record pattern components of the given form, in source order.
     private static List<Integer> startsOfComponents(SourceTree source, Class<? extends PatternTree> form) {
         List<Integer> starts = new ArrayList<>();
         new TreeScanner<@Nullable Void, List<Integer>>() {

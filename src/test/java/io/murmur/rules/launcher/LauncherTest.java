@@ -19,8 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Copies the script to a folder with a space in its name. A fake `java` prints its arguments, and a fake `mvn`
-/// writes a file when it runs.
+/// Tests the script `bin/murmur`, which it copies to a directory with a space in its name. A fake `java` prints its
+/// arguments, and a fake `mvn` writes a file when it runs.
 final class LauncherTest {
 
     private static final Instant OLD = Instant.parse("2020-01-01T00:00:00Z");
@@ -110,7 +110,7 @@ final class LauncherTest {
         assertEquals("8 1048576", run(home.resolve("bin/murmur")).output);
     }
 
-    /// Services and containers have no locale, but folder names may contain letters beyond ASCII.
+    /// Services and containers have no locale, but directory names may contain non-ASCII letters.
     @Test
     void setsUtf8Locale() throws Exception {
         script(jdk.resolve("bin/java"), """
@@ -194,7 +194,7 @@ final class LauncherTest {
         assertFalse(run(home.resolve("bin/murmur")).output.contains("Preparing"), "it does not try each time");
     }
 
-    /// The fake `timeout` has less patience than the script asks for.
+    /// The fake `timeout` command expires sooner than the script requests.
     @Test
     void runsWithoutAotCacheIfItsCreationHangs() throws Exception {
         script(temporary.resolve("tools/timeout"), "shift 3; exec /usr/bin/timeout 0.3 \"$@\"\n");

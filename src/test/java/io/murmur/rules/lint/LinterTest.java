@@ -22,18 +22,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// The linter (Error Prone) finds nothing in any file. The null checks (NullAway) find nothing in the server,
-/// the client and the examples.
+/// Checks that the linter (Error Prone) finds nothing in any file, and that the null checks (NullAway) find nothing
+/// in the server, the client and the examples.
 ///
-/// The linter runs beside the other tests, in processes with C1 alone. As a part of each compilation it would leave the
-/// other cores idle, and delay every start of a single test.
+/// The linter runs in parallel with the other tests, in processes that use only the C1 compiler. As a part of each
+/// compilation, it would leave the other cores idle and delay every run of a single test.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 final class LinterTest {
 
-    /// What must be found, so that a linter that is switched off fails the test, too. Only its compiled package says
-    /// that it is checked for nulls.
+    /// A source with planted faults that the linter must find, so that a disabled linter also fails the test. Null
+    /// checks apply to this source only because its compiled package is marked for them.
     private static final String FAULTY = """
         package io.murmur.rules;
 
@@ -104,7 +104,7 @@ final class LinterTest {
                 SWITCH_FAULTS + NULL_FAULT + SPLIT_FAULT, FAULTY, linter("-Xep:NullAway:WARN"), LinterTest::isOfServer);
     }
 
-    /// As Java 17, so that the linter does not ask for newer syntax.
+    /// Lints as Java 17, so that the linter does not ask for newer syntax.
     @Test
     void findsOnlyPlantedFaultsInClientAndExamples() throws IOException {
         List<String> command = linter("-Xep:NullAway:WARN");
@@ -125,7 +125,8 @@ final class LinterTest {
             throws IOException {
         Path faulty = folder.resolve("Faulty.java");
         Files.writeString(faulty, planted);
-        // Registered only here: on the class path every compiler would look for it, also before it is compiled.
+        // The plugin is registered only here. If it were registered on the class path, every compiler would look for
+        // it, even before the plugin is compiled.
         Path services = Files.createDirectories(folder.resolve("META-INF").resolve("services"));
         Files.writeString(services.resolve(Plugin.class.getName()), SealedSwitch.class.getName());
         command.add(faulty.toString());
@@ -138,16 +139,16 @@ final class LinterTest {
                     .map(line -> line.replace(faulty + ":", "") + "\n")
                     .collect(Collectors.joining());
             assertEquals(expected, findings, () -> String.join("\n", output));
-            // A linter that has crashed or was killed has reported the planted faults, but has not seen all files.
+            // A linter that crashed or was killed may have reported the planted faults without checking all files.
             assertEquals(0, linter.onExit().join().exitValue(), () -> String.join("\n", output));
         } finally {
             linter.destroyForcibly();
         }
     }
 
-    /// The compiler with its checks, stopping before it writes classes.
+    /// Returns the command that runs the compiler with its checks and stops before writing classes.
     ///
-    /// @param option of Error Prone
+    /// @param option an option for Error Prone
     private List<String> linter(String option) throws IOException {
         String classPath = System.getProperty("java.class.path");
         List<String> command = new ArrayList<>(List.of(
@@ -180,7 +181,7 @@ final class LinterTest {
         return command;
     }
 
-    /// The options that switch off the checks for libraries that Murmur does not use.
+    /// Returns the options that disable the checks for libraries that Murmur does not use.
     private static String checksOff() throws IOException {
         return Files.readAllLines(CHECKS_OFF).stream()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))

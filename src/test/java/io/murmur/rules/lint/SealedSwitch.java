@@ -18,8 +18,8 @@ import javax.lang.model.type.DeclaredType;
 import javax.tools.Diagnostic;
 import org.jspecify.annotations.Nullable;
 
-/// No `default` in a switch over a sealed type, so that a new subtype does not compile until every switch handles it.
-/// Tests may look for one subtype and leave out the others.
+/// A compiler plugin that forbids `default` in a switch over a sealed type. A new subtype then does not compile until
+/// every switch handles it. Tests may match one subtype and omit the others.
 public final class SealedSwitch implements Plugin {
 
     @Override
@@ -38,7 +38,7 @@ public final class SealedSwitch implements Plugin {
                     return;
                 }
                 TreePath type = trees.getPath(event.getTypeElement());
-                // Null for a package.
+                // The type is null for a package.
                 if (type != null) {
                     new Switches(trees).scan(type, null);
                 }

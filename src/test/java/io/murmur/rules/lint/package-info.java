@@ -1,6 +1,6 @@
-/// The linter: Error Prone with its own checks, with NullAway, and with ours that need resolved types.
+/// Runs the linter: Error Prone with its built-in checks, NullAway, and our own checks that need resolved types.
 ///
-/// Entry: [LinterTest]. Rules that need only the syntax are in `tidy`.
+/// Start with [LinterTest]. Rules that need only the syntax are in `tidy`.
 @NullMarked
 package io.murmur.rules.lint;
 

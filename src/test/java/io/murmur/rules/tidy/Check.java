@@ -7,6 +7,6 @@ import java.util.List;
 @FunctionalInterface
 interface Check {
 
-    /// The violations of the rule in `source`; empty if there are none.
+    /// Returns the violations of the rule in `source`, or an empty list if there are none.
     List<Finding> findings(SourceTree source);
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// For each check, a text that it must reject and a similar one that it must accept.
+/// Tests each check with a text that it must reject and a similar text that it must accept.
 @Execution(ExecutionMode.CONCURRENT)
 final class ChecksTest {
 

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Comments contain no reminders (open an issue) and no author tags (git knows the authors). Documentation is
-/// written as `///` markdown.
+/// Checks that comments contain no reminders (open an issue instead) and no author tags (git records the authors).
+/// Documentation must be written as `///` Markdown.
 final class CommentCheck implements Check {
 
     private static final Pattern BANNED = Pattern.compile("\\b(TODO|FIXME|XXX|HACK)\\b|@author\\b");

@@ -8,7 +8,7 @@ import java.util.List;
 /// A small scanner that recognises only strings, text blocks, character literals and comments.
 final class Comments {
 
-    /// @param line where it begins, from 1
+    /// @param line the line on which the comment begins, counted from 1
     record Comment(int line, String text) {}
 
     private final String text;

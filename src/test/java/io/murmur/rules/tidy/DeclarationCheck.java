@@ -11,7 +11,7 @@ import java.util.List;
 import javax.lang.model.element.Modifier;
 import org.jspecify.annotations.Nullable;
 
-/// Public top-level types are documented, and records hold no arrays.
+/// Checks that public top-level types are documented, and that records have no array components.
 final class DeclarationCheck implements Check {
 
     @Override

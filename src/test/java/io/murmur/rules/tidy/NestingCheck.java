@@ -18,7 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// At most three nested control structures. An `else if` counts like its `if`.
+/// Checks that control structures are nested at most three levels deep. An `else if` is on the same level as its
+/// `if`.
 final class NestingCheck implements Check {
 
     private static final int DEPTH_MAX = 3;

@@ -9,14 +9,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Each package has a documented `package-info` that is `@NullMarked`.
+/// Checks that each package has a documented `package-info` that is `@NullMarked`.
 ///
 /// A test package needs no `package-info` if the package under test has one.
 final class PackageCheck {
 
     private PackageCheck() {}
 
-    /// Packages without a description.
+    /// Returns a finding for each package without a description.
     static List<Finding> withoutDescription(List<SourceTree> sources) {
         Set<Path> described = new TreeSet<>();
         sources.stream()

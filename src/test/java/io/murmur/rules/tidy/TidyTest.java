@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class TidyTest {
 
-    /// Not static, since the syntax trees would stay in the heap during all later tests.
+    /// The parsed sources. The field is not static, because the syntax trees would stay in the heap during all
+    /// later tests.
     private final List<SourceTree> sources = SourceTrees.ofRepository();
 
     static Stream<Check> checks() {

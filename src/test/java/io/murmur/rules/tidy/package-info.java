@@ -1,7 +1,7 @@
-/// Tidiness of every source file, checked on syntax trees: sizes, nesting, comments, catch clauses, packages.
+/// Checks the syntax tree of every source file for tidiness: sizes, nesting, comments, catch clauses and packages.
 ///
-/// Entry: [TidyTest] checks the repository; [ChecksTest] shows for each [Check] a text that it rejects. Rules
-/// that need resolved types or calls are in `architecture`.
+/// [TidyTest] checks the repository. [ChecksTest] shows for each [Check] a text that the check rejects. Rules that
+/// need resolved types or calls are in `architecture`.
 @NullMarked
 package io.murmur.rules.tidy;
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One parsed source file: its text, its syntax tree, and the position of each node.
 ///
-/// @param path relative to the root of the repository, or any name for a text from a test
+/// @param path the path relative to the root of the repository, or any name if the text comes from a test
 public record SourceTree(Path path, String text, CompilationUnitTree unit, DocTrees docs) {
 
     public List<String> lines() {
@@ -26,12 +26,12 @@ public record SourceTree(Path path, String text, CompilationUnitTree unit, DocTr
         return (int) docs.getSourcePositions().getEndPosition(unit, node);
     }
 
-    /// The line, from 1, on which `node` begins.
+    /// Returns the line on which `node` begins, counted from 1.
     public int lineOf(Tree node) {
         return (int) unit.getLineMap().getLineNumber(startOf(node));
     }
 
-    /// How many lines `node` covers, without the comment before it.
+    /// Returns the number of lines that `node` covers, without the comment before it.
     public int linesOf(Tree node) {
         return (int) unit.getLineMap().getLineNumber(endOf(node)) - lineOf(node) + 1;
     }
@@ -48,7 +48,7 @@ public record SourceTree(Path path, String text, CompilationUnitTree unit, DocTr
         return path.endsWith("package-info.java");
     }
 
-    /// The name of the package; empty if there is none.
+    /// Returns the name of the package, or an empty string if there is none.
     public String packageName() {
         return unit.getPackageName() == null ? "" : unit.getPackageName().toString();
     }

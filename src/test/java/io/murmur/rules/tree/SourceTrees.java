@@ -17,13 +17,13 @@ import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
-/// Finds and parses our sources. Without type resolution, sources that do not compile can be read, too.
+/// Finds and parses our sources. Types are not resolved, so sources that do not compile can also be read.
 public final class SourceTrees {
 
     public static final Path SERVER = Path.of("src/main/java");
     public static final Path TESTS = Path.of("src/test/java");
 
-    /// The roots of what users get: the server, the client and its examples.
+    /// The source roots of the code that users get: the server, the client and the examples.
     public static final List<Path> PRODUCT = List.of(SERVER, Path.of("src/client/java"), Path.of("src/examples/java"));
 
     public static final List<Path> ROOTS = Stream.concat(PRODUCT.stream(), Stream.of(TESTS, Path.of("load-tests/java")))
@@ -31,8 +31,8 @@ public final class SourceTrees {
 
     private SourceTrees() {}
 
-    /// Every Java file of the repository, sorted. Paths are relative to the working directory, which Maven sets
-    /// to the root.
+    /// Returns every Java file of the repository, sorted. Paths are relative to the working directory, which Maven
+    /// sets to the repository root.
     public static List<Path> files() {
         List<Path> files = new ArrayList<>();
         for (Path root : ROOTS) {
@@ -41,7 +41,7 @@ public final class SourceTrees {
         return files;
     }
 
-    /// Whether `file` is a part of the tests or of the load tests.
+    /// Returns whether `file` belongs to the tests or to the load tests.
     public static boolean isTest(Path file) {
         return PRODUCT.stream().noneMatch(file::startsWith);
     }

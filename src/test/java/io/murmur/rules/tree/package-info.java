@@ -1,6 +1,6 @@
-/// Our own sources as syntax trees, parsed by the compiler of the running JDK.
+/// Provides our own sources as syntax trees, parsed by the compiler of the running JDK.
 ///
-/// Entry: [SourceTrees]. The checks of these trees are in `format` and `tidy`.
+/// Start with [SourceTrees]. The checks of these trees are in `format` and `tidy`.
 @NullMarked
 package io.murmur.rules.tree;
 
