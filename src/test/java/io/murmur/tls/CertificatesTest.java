@@ -26,7 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Files as people save them, and the sentence for each mistake.
+/// Tests reading certificate and key files in the forms that users save, and the error message for each mistake.
 @Execution(ExecutionMode.CONCURRENT)
 final class CertificatesTest {
 
@@ -66,7 +66,7 @@ final class CertificatesTest {
 
     @Test
     void readsKeyOfRsaFromTheSameFile() throws Exception {
-        // openssl req -x509 and the like put both into one file on request.
+        // Tools such as openssl req -x509 can write the key and the certificate into one file.
         Files.writeString(certificate, Files.readString(key) + Files.readString(certificate));
         Certificates.read(new TlsFiles(certificate, certificate, null));
     }

@@ -13,7 +13,8 @@ import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLEngineResult.Status;
 import org.junit.jupiter.api.Test;
 
-/// Which way a connection speaks, and that plain bytes pass unchanged, whatever the size of the buffers.
+/// Tests how the engine detects whether a connection uses TLS, and that plaintext passes unchanged with any buffer
+/// size.
 final class EitherWayEngineTest {
 
     private static SSLEngine jdkEngine(boolean isClient) throws Exception {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Private keys and certificates as `openssl` writes them.
+/// Tests reading private keys and certificates in the formats that `openssl` writes.
 @Execution(ExecutionMode.CONCURRENT)
 final class KeyFormatsTest {
 

@@ -5,7 +5,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Makes keys and certificates with `openssl`, as operators and other programs do. Tests are skipped without it.
+/// Creates keys and certificates with `openssl`, as operators and other programs do. Tests that use this class are
+/// skipped if `openssl` is not installed.
 public final class OpenSsl {
 
     private final Path folder;
@@ -15,20 +16,20 @@ public final class OpenSsl {
         this.folder = folder;
     }
 
-    /// Runs a command.
+    /// Runs an `openssl` command.
     ///
-    /// @param command its words; `@` stands for the folder
+    /// @param command the arguments, separated by spaces. `@` is replaced by the path of the test's directory.
     public void run(String command) throws IOException, InterruptedException {
         tool.run(command.replace("@", folder + "/").split(" "));
     }
 
-    /// Makes `NAME.pem` and `NAME.key`, signed by itself.
+    /// Creates a self-signed authority in `NAME.pem` and `NAME.key`.
     public void authority(String name) throws IOException, InterruptedException {
         run("req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 80 -subj /CN=" + name + " -keyout @"
                 + name + ".key -out @" + name + ".pem");
     }
 
-    /// Makes `NAME.pem` and `NAME.key`, signed by another.
+    /// Creates `NAME.pem` and `NAME.key`. The certificate is signed by `issuer`.
     ///
     /// @param extensions lines such as `basicConstraints=CA:TRUE`
     public void issue(String name, String issuer, String... extensions) throws IOException, InterruptedException {

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// An authority and the PEM files that it signs, in a folder of a test.
+/// A certificate authority for tests. It writes the PEM files that it signs to a directory of the test.
 public final class TestCertificates {
 
     private final Path folder;
@@ -22,9 +22,9 @@ public final class TestCertificates {
         return folder.resolve("authorities.pem");
     }
 
-    /// Writes a new certificate and its key; they replace earlier ones of this name.
+    /// Writes a new certificate and its key. They replace earlier files with this name.
     ///
-    /// @param hosts none for a client
+    /// @param hosts the hosts that the certificate is for. Pass none for a client certificate.
     public TlsFiles issue(String name, String... hosts) throws IOException {
         return issue(name, Duration.ofDays(1), hosts);
     }

@@ -1,4 +1,4 @@
-/// Tests of TLS: which way a connection speaks, and certificates.
+/// Tests of certificates, and of detecting whether a connection uses TLS.
 @NullMarked
 package io.murmur.tls;
 

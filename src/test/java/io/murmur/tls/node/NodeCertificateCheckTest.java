@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Renewed certificates that do not fit: what is found, and what stays in use.
+/// Tests renewed certificates that are unsuitable: which problems are detected, and which certificate stays in use.
 final class NodeCertificateCheckTest {
 
     private static final String HOST = "db1.example.org";
@@ -38,7 +38,7 @@ final class NodeCertificateCheckTest {
     private OpenSsl openssl;
     private Duration later = Duration.ZERO;
 
-    /// An authority with an intermediate one, and a certificate of the node by each.
+    /// Creates a root authority, an intermediate authority, and one node certificate signed by each.
     @BeforeEach
     void issue() throws Exception {
         openssl = new OpenSsl(folder);
@@ -58,7 +58,7 @@ final class NodeCertificateCheckTest {
         Files.copy(folder.resolve(from), folder.resolve(to), StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /// Gives the node a certificate, followed by others.
+    /// Installs a certificate for the node. The certificates in `others` follow it in the same file.
     private void use(String name, String... others) throws IOException {
         copy(name + ".key", "own.key");
         StringBuilder chain = new StringBuilder(Files.readString(folder.resolve(name + ".pem")));
@@ -74,7 +74,7 @@ final class NodeCertificateCheckTest {
                 new NodeCertificateCheck(nodes, HOSTS, HOST, false));
     }
 
-    /// Looks at the files. Whatever is refused, the certificate from before stays in use.
+    /// Reloads the files, and asserts that they are rejected and that the previous certificate stays in use.
     private void assertRefused(Certificates certificates, Flaw.Reason reason, String part) {
         var before = certificates.context();
         certificates.refresh(now());
@@ -137,7 +137,7 @@ final class NodeCertificateCheckTest {
         assertEquals(Set.of(Flaw.Reason.EARLY), certificates.state(now(), EARLY).reasons());
     }
 
-    /// The authority is changed as the page "security" says, then with a step left out.
+    /// Replaces the authority as the manual's security page describes, and then again with one step left out.
     @Test
     void followsANewAuthority() throws Exception {
         Certificates certificates = load(TlsMode.REQUIRED);
@@ -154,12 +154,13 @@ final class NodeCertificateCheckTest {
 
         copy("root.pem", "authorities.pem");
         assertRefused(certificates, Flaw.Reason.AUTHORITY, "does not chain to");
-        // Both at once, as a secret of Kubernetes changes.
+        // Both files change at once, as they do in a Kubernetes secret.
         use("node");
         assertTaken(certificates);
     }
 
-    /// What clients trust is their matter: a public certificate need not lead to the authorities of clients.
+    /// Clients decide which authorities they trust. A publicly issued certificate therefore does not need to chain
+    /// to the authorities that sign client certificates.
     @Test
     void judgesOnlyWhatGetsWorseForClients() throws Exception {
         openssl.authority("public");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Which certificates are those of nodes.
+/// Tests which certificates are accepted as node certificates.
 final class NodeTrustTest {
 
     private static final NodeHosts HOSTS = new NodeHosts(List.of("DB1.example.org", "db2.example.org.", "10.0.0.3"));
@@ -68,14 +68,14 @@ final class NodeTrustTest {
         for (String name : List.of("example.org", "*.org", "*.db1.example.org", "10.0.0.4", "db1")) {
             assertTrue(objection(null, name).startsWith("is for " + name + ", and"), name);
         }
-        // A wildcard stands for a label of a name, not for a part of an address.
+        // A wildcard matches one label of a host name, but not a part of an IP address.
         assertTrue(objection(null, "*.0.0.3").startsWith("is for"));
     }
 
     @Test
     void expectsTheHostThatWasCalled() throws Exception {
         assertTrue(objection("db2.example.org", "db1.example.org").contains("not for db2.example.org"));
-        // Another form of a configured name: which node answers there is not known.
+        // The dialed host is another form of a configured name, so it is unknown which node is there.
         assertEquals("null", objection("db2", "db1.example.org"));
     }
 
