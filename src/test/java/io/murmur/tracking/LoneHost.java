@@ -6,7 +6,7 @@ import io.murmur.machine.Safeguards;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// The node of a tracking that has no other nodes.
+/// A tracking host for a node that has no peers.
 public final class LoneHost implements Tracking.Host {
 
     private LoneHost() {}

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The tracking of three nodes, with a simulated network and clock. Clients are connected to node 0.
+/// Tests client tracking on three nodes, with a simulated network and clock. Clients are connected to node 0.
 final class TrackingTest {
 
     private static final int NODES = 3;
@@ -50,7 +50,7 @@ final class TrackingTest {
     private boolean needsReminders;
     private Safeguards safeguards = Safeguards.ALL;
 
-    /// The delay of the next message; negative to lose it.
+    /// Supplies the delay of the next message. A negative delay drops the message.
     private LongSupplier delay = () -> 1;
 
     TrackingTest() {
@@ -281,9 +281,10 @@ final class TrackingTest {
         assertTrue(longestStaleMillis(rule == Safeguard.REPEAT_INVALIDATION) > BOUND_MILLIS);
     }
 
-    /// Messages are lost, late and reordered, nodes restart, and keys change while they are read.
+    /// Returns the longest time for which a cache is stale. During the run, messages are lost, delayed and
+    /// reordered, nodes restart, and keys change while they are read.
     ///
-    /// @param storesLate whether the client handles invalidations before it stores the reply that they follow
+    /// @param storesLate whether the client handles an invalidation before it stores the reply that preceded it
     private long longestStaleMillis(boolean storesLate) {
         Random random = new Random(1);
         needsReminders = storesLate;
