@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Small changes of a tall tree leave most inner pages unwritten, and ranks stay exact.
+/// Tests that small changes to a tall tree do not rewrite most inner pages, and that ranks stay exact.
 final class CountCorrectionsTest {
 
     private static final Key KEY = Key.of("key");
@@ -36,7 +36,7 @@ final class CountCorrectionsTest {
         keys.commit(open);
     }
 
-    /// Long values give a tree of four levels with few elements.
+    /// Inserts a random value at `rank`. The values are long, so that few elements give a tree of four levels.
     private void insert(Elements elements, int rank, Random random) {
         Value value = Value.of(random.nextInt() + "x".repeat(random.nextInt(100)));
         elements.insert(rank, value.bytes());
@@ -69,7 +69,7 @@ final class CountCorrectionsTest {
         assertEquals(model, found);
     }
 
-    /// Some commands save twice. Now and then the leader does not know yet that it may write corrections.
+    /// Some commands save twice. Occasionally the leader does not yet know that it may write corrections.
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void keepsRanksExactWhileTheTreeGrowsAndShrinks(int seed) {

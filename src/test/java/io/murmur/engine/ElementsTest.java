@@ -29,7 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The tree of a collection beside a plain map or list, what a change costs, and that no page is left behind.
+/// Compares the tree of a collection with a plain map or list. Also tests the cost of a change, and that no page is
+/// leaked.
 final class ElementsTest {
     private static final Key KEY = Key.of("key");
 

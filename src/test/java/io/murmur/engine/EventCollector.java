@@ -19,9 +19,11 @@ final class EventCollector implements AutoCloseable {
         subscriber.ask("PSUBSCRIBE", "*");
     }
 
-    /// Channel and message of each since the last call. When `expired` comes depends on the moment, so it is left out.
+    /// Returns the channel and message of each event since the last call. Leaves out `expired` events, because they
+    /// depend on timing.
     ///
-    /// @param publisher marks the end by a script, whose message takes the same way as events
+    /// @param publisher the client that marks the end. It publishes from a script, so that its message takes the
+    ///     same path as the events.
     List<String> take(ExactClient publisher) throws IOException {
         publisher.ask("EVAL", "redis.call('publish', ARGV[1], '')", "0", END);
         List<String> found = new ArrayList<>();

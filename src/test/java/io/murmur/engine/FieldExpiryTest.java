@@ -32,12 +32,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Hash fields that expire, in the engine alone and with a clock that the test sets.
+/// Tests the expiry of hash fields in the engine alone, with a clock that the test sets.
 final class FieldExpiryTest {
 
     private static final long START = 1_000_000;
 
-    /// More fields than several commands remove.
+    /// A number of fields so large that several commands do not remove all expired fields.
     private static final int MANY = 20_000;
 
     private final MemoryKeys keys = new MemoryKeys();
@@ -184,7 +184,7 @@ final class FieldExpiryTest {
         assertEquals(Set.of(HiddenKeys.LAST_PAGE, Key.of("list")), keys.rowsAfterExpiry());
     }
 
-    /// Transactions across groups and backups see the rows in this way.
+    /// Cross-group transactions and backups have this read-only view of the rows.
     @Test
     void dumpsOnlyLiveFieldsWhereItMayNotRemoveTheOthers() {
         run("HSETEX h PX 10 " + fields(0, 500, " v"));
@@ -269,7 +269,8 @@ final class FieldExpiryTest {
         assertEquals(Value.ofOwned(plain), Value.ofOwned(row("h")));
     }
 
-    /// The model maps each field to its expiry time. Long values make commands leave expired fields behind.
+    /// The model maps each field to its expiry time. With long values, a command does not remove all expired
+    /// fields.
     @ParameterizedTest
     @ValueSource(ints = {1, 300, 40_000})
     void agreesWithAModel(int valueBytes) {

@@ -2,9 +2,11 @@ package io.murmur.engine;
 
 import java.util.Random;
 
-/// Draws the arguments of geo commands. The places of a program lie around one point, some meters or a continent apart.
+/// Generates random arguments for geo commands. The locations of one command sequence lie around one point, between a
+/// few meters and a continent apart.
 final class GeoArguments {
-    /// Which places `ANY` takes is not defined, so it takes all.
+    /// The command templates. It is undefined which locations `ANY` selects, so the templates make it select all of
+    /// them.
     static final String TEMPLATES = """
         GEOADD geo east north member east north member east north member
         GEOADD geo east north member | east north member
@@ -43,7 +45,7 @@ final class GeoArguments {
         this.spreadDegrees = Math.pow(10, random.nextInt(-2, 2));
     }
 
-    /// An argument of a kind; any other word as it is.
+    /// Returns a random argument of the given kind. A word that is not a kind is returned unchanged.
     String draw(String kind) {
         return switch (kind) {
             case "geo" -> "geo" + random.nextInt(2);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Strings that are split into chunks: what commands reply, and how many bytes they read and write.
+/// Tests strings that are split into chunks: the replies of commands, and how many bytes the commands read and write.
 final class LargeStringsTest {
     private static final int KIB = 1 << 10;
     private static final int MIB = 1 << 20;
@@ -35,7 +35,7 @@ final class LargeStringsTest {
     private final MemoryKeys keys = new MemoryKeys(4 * MIB);
     private final Random random = new Random(1);
 
-    /// What the key `s` should hold.
+    /// The expected value of the key `s`.
     private byte[] model = {1};
 
     private static Request request(Object... words) {
@@ -79,12 +79,12 @@ final class LargeStringsTest {
         assertEquals(List.of(), keys.pagesLeftWithoutKeys());
     }
 
-    /// Often at the edge of a chunk.
+    /// Returns a random offset, which is often at the boundary of a chunk.
     private int offset() {
         return Math.max(0, 4 * KIB * random.nextInt(80) + (random.nextBoolean() ? random.nextInt(-2, 3) : 1_000));
     }
 
-    /// Noise, zeros or ones.
+    /// Returns random bytes, all zeros or all ones.
     private byte[] part(int lengthMax) {
         byte[] part = noise(1 + random.nextInt(random.nextBoolean() ? 4 : lengthMax));
         if (random.nextInt(3) > 0) {

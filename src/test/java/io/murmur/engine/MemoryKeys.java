@@ -42,7 +42,7 @@ public final class MemoryKeys implements Surroundings {
         return splitsStrings;
     }
 
-    /// False stands for a cluster with a node of an earlier release.
+    /// Sets whether large strings may be split. False simulates a cluster with a node of an earlier release.
     void splitStrings(boolean splits) {
         splitsStrings = splits;
     }
@@ -52,7 +52,7 @@ public final class MemoryKeys implements Surroundings {
         return correctsCounts;
     }
 
-    /// False stands for a cluster with a node of an earlier release.
+    /// Sets whether count corrections may be written. False simulates a cluster with a node of an earlier release.
     void correctCounts(boolean corrects) {
         correctsCounts = corrects;
     }
@@ -62,12 +62,12 @@ public final class MemoryKeys implements Surroundings {
         return expiresFields;
     }
 
-    /// False stands for a cluster with a node of an earlier release.
+    /// Sets whether hash fields may expire. False simulates a cluster with a node of an earlier release.
     void expireFields(boolean expires) {
         expiresFields = expires;
     }
 
-    /// Stops the clock at a time.
+    /// Stops the clock at the given time.
     void setTime(long wallMillis) {
         clock = () -> wallMillis;
     }
@@ -77,7 +77,7 @@ public final class MemoryKeys implements Surroundings {
         return true;
     }
 
-    /// One key belongs to another partition.
+    /// Returns true for all keys except `elsewhere`, which belongs to another partition.
     @Override
     public boolean holds(Key key) {
         return !key.equals(Key.of("elsewhere"));
@@ -101,17 +101,17 @@ public final class MemoryKeys implements Surroundings {
         return new Workspace(counted, clock.getAsLong(), this, random, 32 << 20);
     }
 
-    /// The size of the rows that the last command has looked up.
+    /// Returns the size of the rows that the last command has read.
     long readBytes() {
         return readBytes.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /// The size of all rows.
+    /// Returns the size of all rows.
     long storedBytes() {
         return rows.values().stream().mapToLong(Item::weight).sum();
     }
 
-    /// Stores what was changed.
+    /// Stores the changes of a workspace.
     public void commit(Workspace keys) {
         keys.changes().forEach((key, item) -> rows.compute(key, (_, _) -> item));
         last = keys;
@@ -128,12 +128,12 @@ public final class MemoryKeys implements Surroundings {
         return reply;
     }
 
-    /// That of the last command.
+    /// Returns the workspace of the last command.
     public Workspace last() {
         return last;
     }
 
-    /// The keys of all rows, when those that have expired are deleted as a leader does it.
+    /// Deletes the expired rows as a leader does, and returns the keys of the remaining rows.
     public Set<Key> rowsAfterExpiry() {
         do {
             Workspace keys = open();
@@ -153,7 +153,7 @@ public final class MemoryKeys implements Surroundings {
                 .toList();
     }
 
-    /// The command that replaces a key by a payload.
+    /// Returns the `RESTORE` command that replaces a key with a payload.
     static Request restoring(String key, byte[] payload) {
         Request words = Request.of("RESTORE", key, "0", "REPLACE");
         return Request.ofBytes(words.at(0), words.at(1), words.at(2), payload, words.at(3));

@@ -22,17 +22,19 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Sends the same random commands to a `raft` and to a `paxos` namespace, and compares the replies and the keyspace
-/// events. [RedisAnswersTest] compares the engine with Redis. `-Dmurmur.programs=200` sends more.
+/// Sends the same random commands to a `raft` namespace and to a `paxos` namespace, and compares the replies and the
+/// keyspace events. [RedisAnswersTest] compares the engine with Redis. Use `-Dmurmur.programs=200` to send more
+/// commands.
 @Execution(ExecutionMode.CONCURRENT)
 final class PaxosAnswersTest {
 
-    /// Each family of commands is the favourite of one of the first twelve seeds.
+    /// The number of seeds. For each family of commands, one of the first twelve seeds draws mostly from that
+    /// family.
     private static final int SEEDS = Integer.getInteger("murmur.programs", 12);
     private static final int COMMANDS_PER_SEED = 250;
     private static final Pattern BLOCKING = Pattern.compile("B[LRZ].*|XREAD.*");
 
-    /// Commands on one key that name another key or database in an option.
+    /// Commands on one key that refer to another key or database in an option.
     private static final Pattern REACHING_OUT = Pattern.compile("SORT.*|MOVE|COPY");
 
     private final CommandTable table;
@@ -41,7 +43,8 @@ final class PaxosAnswersTest {
         this.table = Users.readCommands();
     }
 
-    /// The collector of events needs a `raft` namespace for its script.
+    /// Starts a server with the tested namespace. The server also has a `raft` namespace, which [EventCollector]
+    /// needs for its script.
     private static RaftServer serverWith(Namespace tested, Path folder) throws IOException {
         return new RaftServer(
                 folder.resolve(tested.protocol().word()),
@@ -110,7 +113,7 @@ final class PaxosAnswersTest {
             this.events = new EventCollector(server.connect());
         }
 
-        /// Within `KV.ONCE` a blocking command does not wait.
+        /// Sends a command. A blocking command is wrapped in `KV.ONCE`, where it does not wait.
         String ask(List<String> command, int number) throws IOException {
             List<String> words = new ArrayList<>(command);
             if (BLOCKING.matcher(command.getFirst()).matches()) {

@@ -13,11 +13,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/// Draws commands, with arguments that are right, at the limit, or wrong.
+/// Generates random commands whose arguments are valid, at a limit, or invalid.
 ///
-/// A template names the kind of each argument; what follows a `|` is a list of options of which some are drawn. Left
-/// out: hexadecimal floats, numbers far below what `BITFIELD` can hold, which Redis saturates to the greatest one, and
-/// times so short that a key ends meanwhile.
+/// A template names the kind of each argument. A `|` is followed by a list of options, some of which are chosen at
+/// random. These arguments are never generated:
+///
+/// - hexadecimal floats
+/// - numbers far below the range of `BITFIELD`, which Redis saturates to the maximum
+/// - lifetimes so short that a key would expire during the test
 final class RandomCommands {
 
     private static final String[] TEMPLATES = {
@@ -85,8 +88,8 @@ final class RandomCommands {
         "PEXPIRETIME key",
     };
 
-    /// Sorted sets with the key `lex` have one score only, and in `rising` scores rise with the names. Else their
-    /// order by name would not be defined.
+    /// The templates for collections. In the sorted set `lex` all members have the same score, and in `rising` the
+    /// scores increase with the names. Otherwise their order by name would be undefined.
     private static final String[] OF_COLLECTIONS = """
         LPUSH list members
         RPUSH list members
@@ -195,7 +198,8 @@ final class RandomCommands {
         ZINTERCARD two zset zset | LIMIT small
         """.lines().toArray(String[]::new);
 
-    /// Left out, since Redis leaves the order open: `BY` with `ALPHA`, and a set that is not sorted.
+    /// The templates for sorting and HyperLogLogs. They leave out `BY` with `ALPHA`, and a set that is not sorted,
+    /// because Redis does not define the order in these cases.
     private static final String OF_SORTING_AND_SKETCHES = """
         RPUSH list rank rank bit
         SADD set rank bit
@@ -223,7 +227,7 @@ final class RandomCommands {
         MOVE key database
         """;
 
-    /// Strings that are large enough to be split into chunks.
+    /// The templates for strings that are large enough to be split into chunks.
     private static final String OF_LARGE_STRINGS = """
         SET wide long | NX; XX; GET; KEEPTTL; EX seconds; EXAT at
         APPEND wide value
@@ -256,7 +260,7 @@ final class RandomCommands {
         LPUSH wide value
         """;
 
-    /// One whose checksum happens to be text, as all arguments here are.
+    /// A `DUMP` payload whose checksum happens to be valid text. All arguments here must be text.
     private static final String PAYLOAD = IntStream.range(0, 100_000)
             .mapToObj(i -> DumpWriter.write(new Content.Text(Value.of("v" + i))))
             .map(bytes -> new String(bytes, StandardCharsets.ISO_8859_1))
@@ -332,7 +336,7 @@ final class RandomCommands {
         "u1", "u2", "u8", "i8", "u16", "i5", "i64", "u63", "i63", "u64", "i65", "u0", "x8", "i", "i1",
     };
 
-    /// The templates by families of commands.
+    /// The templates, grouped by family of commands.
     static final List<List<String>> FAMILIES = List.of(
             List.of(TEMPLATES),
             List.of(OF_COLLECTIONS),
@@ -353,7 +357,7 @@ final class RandomCommands {
         this.random = random;
         this.places = new GeoArguments(random);
         this.streams = new StreamArguments(random);
-        // Most commands of a program are of one family, so that they build on each other.
+        // Most commands of a sequence come from one family, so that they build on each other.
         this.favourite = FAMILIES.get(random.nextInt(FAMILIES.size()));
     }
 
@@ -380,7 +384,7 @@ final class RandomCommands {
         }
     }
 
-    /// Now and then so many that a collection needs several pages.
+    /// Draws several arguments. Occasionally there are so many that a collection needs several pages.
     private void drawSeveral(String kinds, List<String> into) {
         for (int left = 1 + random.nextInt(random.nextInt(3) == 0 ? 400 : 6); left > 0; left--) {
             draw(kinds, into);
@@ -442,7 +446,8 @@ final class RandomCommands {
         };
     }
 
-    /// A number of seconds, far from all others: which of two ends is later must not depend on the moment.
+    /// Returns a number of seconds that is far from all earlier results. The order of two expiry times must not
+    /// depend on when the commands run.
     private long span() {
         long span;
         do {

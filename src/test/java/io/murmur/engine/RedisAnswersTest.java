@@ -32,11 +32,11 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.opentest4j.AssertionFailedError;
 
-/// Sends the same random commands to the engine and to a real Redis, and compares all answers, keyspace events, and
-/// which commands change a watched key. At each `DUMP` both sides restore both payloads.
+/// Sends the same random commands to the engine and to a real Redis. Compares all replies, the keyspace events, and
+/// which commands change a watched key. After each `DUMP`, both sides restore both payloads.
 ///
-/// `-Dmurmur.commands=100000` sends more, `-Dmurmur.seed=7` those of one seed. What may differ: [RedisDifferences],
-/// and what [RandomCommands] leaves out.
+/// Use `-Dmurmur.commands=100000` to send more commands, and `-Dmurmur.seed=7` to run only one seed.
+/// [RedisDifferences] lists the allowed differences, and [RandomCommands] lists the cases that are not generated.
 @Execution(ExecutionMode.CONCURRENT)
 final class RedisAnswersTest {
 
@@ -45,7 +45,7 @@ final class RedisAnswersTest {
     private static final Pattern KEY =
             Pattern.compile("(k|list|hash|z?set|stream|sketch|wide)\\d|bits|lex|capped|places\\d?");
 
-    /// [FieldExpiryTest] has the answers of a later Redis to these.
+    /// The commands that Redis 7.2 lacks. [FieldExpiryTest] has the replies of a later Redis to these commands.
     private static final String AFTER_REDIS_7_2 = "HP?(EXPIRE.*|TTL)|HPERSIST|H[GS]ETEX|HGETDEL";
 
     @Test
@@ -115,7 +115,8 @@ final class RedisAnswersTest {
             assertEquals(List.of(), keys.pagesLeftWithoutKeys());
         }
 
-        /// A watch breaks here when the row of its key is written.
+        /// Compares a command, and also whether it invalidates a `WATCH`. In Murmur, a watch is invalidated
+        /// when the row of its key is written.
         private Reply compareWhileWatching(List<String> command) throws IOException {
             List<String> named = command.stream().filter(KEY.asMatchPredicate()).toList();
             String watched = named.isEmpty() ? "k0" : named.get(random.nextInt(named.size()));
@@ -143,7 +144,7 @@ final class RedisAnswersTest {
             if (!RedisDifferences.mayCauseOtherEvents(command)) {
                 assertEquals(theirEvents, events(), line);
             }
-            // Only what has expired may go.
+            // A failed command may only delete rows that have expired.
             assertTrue(
                     !(reply instanceof Reply.Failure)
                             || keys.last().changes().values().stream().allMatch(Objects::isNull),
@@ -151,7 +152,7 @@ final class RedisAnswersTest {
             return reply;
         }
 
-        /// A blocking command answers at once in a transaction.
+        /// Sends a command to Redis in a transaction, where a blocking command replies at once.
         private String askWithoutWaiting(Request request) throws IOException {
             redis.ask("MULTI");
             redis.ask(request);
@@ -165,7 +166,7 @@ final class RedisAnswersTest {
             restoreOnBothSides(key, theirs);
             compareContent(key);
             restoreOnBothSides(key, ours);
-            // After loading our payload, Redis chooses the encoding anew.
+            // After loading Murmur's payload, Redis chooses the encoding again.
             assertEquals(
                     redis.ask("OBJECT", "ENCODING", key),
                     ExactClient.sent(keys.run("OBJECT", "ENCODING", key), protocol),
@@ -180,7 +181,7 @@ final class RedisAnswersTest {
         }
 
         private void compareContent(String key) throws IOException {
-            // The header of a HyperLogLog of Redis may have a count.
+            // In Redis, the header of a HyperLogLog may contain a cached count.
             compare(key.startsWith("sketch") ? "PFCOUNT" : "GET", key);
             compare("LRANGE", key, "0", "-1");
             compare("HGETALL", key);

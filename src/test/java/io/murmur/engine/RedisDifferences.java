@@ -12,12 +12,12 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What may differ between Murmur and Redis. `src/docs/collections.md` lists the same for users.
+/// The allowed differences between Murmur and Redis. `src/docs/collections.md` lists the same differences for users.
 final class RedisDifferences {
 
     private static final long SECONDS_APART_MAX = 60;
 
-    /// Takes what may differ out of the answers to commands that begin in some way.
+    /// Removes an allowed difference from the replies to commands whose beginning matches `commands`.
     private record Difference(Pattern commands, UnaryOperator<String> without) {
         static Difference in(String commands, String part, UnaryOperator<String> replacement) {
             Pattern parts = Pattern.compile(part, Pattern.DOTALL);
@@ -29,7 +29,7 @@ final class RedisDifferences {
     }
 
     private static final List<Difference> DIFFERENCES = List.of(
-            // There is only one zero.
+            // Murmur does not distinguish -0 from 0.
             Difference.in("B?Z", "(?<=[\",])-0(?![.\\d])", _ -> "0"),
             // For a large set Redis 7.2 still writes the scores of ZSCAN with 17 digits.
             Difference.in("ZSCAN", "(?<=\")-?[0-9][0-9.e+-]*", real -> Double.toString(Double.parseDouble(real))),
@@ -44,25 +44,26 @@ final class RedisDifferences {
                     ".+",
                     RedisDifferences::unordered),
             Difference.in("GEO(RADIUS|SEARCH)(?!.*(ASC|DESC|COUNT \\d\\d?\\b))", ".+", RedisDifferences::unordered),
-            // Each side has looked at the clock.
+            // Each side reads its own clock.
             Difference.in(
                     "XINFO|XPENDING",
                     "(?<=(idle|inactive|seen-time|active-time)\"[,:] )\\d+|\\d+(?=, -?\\d+])",
                     RedisDifferences::roughly),
-            // Keys are stored in another way. The encoding in Redis also depends on what a key held earlier.
+            // Murmur stores keys differently. In Redis the encoding also depends on the earlier content of a key.
             Difference.in("XINFO", "(?<=radix-tree-(keys|nodes)\"[,:] )\\d+", _ -> "some"),
             Difference.in("MEMORY|OBJECT|DUMP", "^[\"1-9].*", _ -> "some"));
 
-    /// Redis does not count these as changes for `WATCH`. Here a group is a part of its stream's row.
+    /// The commands that only Murmur counts as changes for `WATCH`. In Murmur, a consumer group is part of its
+    /// stream's row.
     private static final Pattern CHANGES_ONLY_HERE = Pattern.compile("XREADGROUP|XACK|XCLAIM|XAUTOCLAIM|XGROUP|XSETID");
 
-    /// Redis counts these as changes although the value may stay the same: it caches a count in the string, or
-    /// operations undo each other.
+    /// The commands that only Redis counts as changes for `WATCH`, although the value may stay the same. `PFCOUNT`
+    /// caches a count in the string, and the operations of `BITFIELD` may undo each other.
     private static final Pattern CHANGES_ONLY_THERE = Pattern.compile("PFCOUNT|BITFIELD");
 
     private RedisDifferences() {}
 
-    /// Compares two replies as they are sent.
+    /// Compares two replies in their wire format.
     static void assertSameReply(List<String> command, String theirs, String ours, String context) throws IOException {
         if (!theirs.equals(ours)
                 && !isWrongBitRange(command.getFirst(), ours, theirs)
@@ -72,7 +73,7 @@ final class RedisDifferences {
         }
     }
 
-    /// Whether only one side may take the command for a change of a watched key.
+    /// Returns whether it is acceptable that only one side treats the command as a change of a watched key.
     static boolean mayBreakWatchAlone(List<String> command, boolean isHere) {
         return (isHere ? CHANGES_ONLY_HERE : CHANGES_ONLY_THERE)
                 .matcher(command.getFirst())
@@ -91,7 +92,7 @@ final class RedisDifferences {
                 && (theirs.equals(":0\r\n") || theirs.equals(":-1\r\n") || theirs.startsWith("-WRONGTYPE"));
     }
 
-    /// Tells a missing array from a missing string.
+    /// Returns a reply as text, in which a null array differs from a null string.
     private static String textOf(String reply) throws IOException {
         String marked = reply.replace("*-1\r\n", "+nix\r\n");
         return new ReplyReader(new ByteArrayInputStream(marked.getBytes(StandardCharsets.ISO_8859_1))).read();
@@ -107,18 +108,18 @@ final class RedisDifferences {
         return text;
     }
 
-    /// The shape, and then the words in it.
+    /// Returns the brackets of a reply, followed by its words in sorted order.
     private static String unordered(String answer) {
         return answer.replaceAll("[^\\[\\]{}]", "")
                 + Arrays.stream(answer.split("[\\[\\]{} ,]+", -1)).sorted().toList();
     }
 
-    /// Tells moments, hours and dates apart.
+    /// Reduces a time to its order of magnitude, which still distinguishes short durations, hours and dates.
     private static String roughly(String millis) {
         return "1e" + Math.max(6, millis.length());
     }
 
-    /// Whether both answers are times that may differ, since each side has looked at the clock.
+    /// Returns whether both replies are times that may differ because each side has read its own clock.
     private static boolean isAboutTime(String command, String ours, String theirs) {
         if (!command.endsWith("TTL") && !command.endsWith("EXPIRETIME")) {
             return false;

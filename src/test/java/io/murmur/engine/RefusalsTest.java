@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Commands that are refused change nothing.
+/// Tests that rejected commands change nothing.
 final class RefusalsTest {
     private final MemoryKeys keys = new MemoryKeys();
 
@@ -48,7 +48,7 @@ final class RefusalsTest {
                 keys.run(Request.of("SORT", "a", option, pattern), new Client(0, false, "ann", rules)));
     }
 
-    /// The checksum is right, so the damage reaches the readers.
+    /// The checksum is valid, so the damaged bytes reach the parsers.
     @ParameterizedTest
     @ValueSource(
             strings = {

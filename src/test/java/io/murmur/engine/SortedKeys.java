@@ -7,7 +7,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Stored keys in a map, which can be listed.
+/// Stored keys in a sorted map, so that they can be listed.
 public record SortedKeys(NavigableMap<Key, Item> items) implements StoredKeys {
 
     @Override

@@ -2,10 +2,12 @@ package io.murmur.engine;
 
 import java.util.Random;
 
-/// Draws the arguments of stream commands. Ids grow slowly, so that most additions succeed and most others hit.
+/// Generates random arguments for stream commands. Ids grow slowly, so that most additions succeed and most other
+/// commands find an entry.
 final class StreamArguments {
-    /// Entries of `capped` are short and leave by `~` only, so each node of Redis has 100 of them. Ids in `future` are
-    /// ahead of the clock. Idle times are 0 or hours, so that no claim depends on the moment.
+    /// The command templates. The entries of `capped` are short and are trimmed only with `~`, so each stream node
+    /// in Redis has 100 of them. The ids in `future` are ahead of the clock. Idle times are 0 or hours, so that no
+    /// claim depends on timing.
     static final String TEMPLATES = """
         XADD stream newId member value
         XADD stream newId member value member member
@@ -60,7 +62,7 @@ final class StreamArguments {
         this.random = random;
     }
 
-    /// An argument of a kind; any other word as it is.
+    /// Returns a random argument of the given kind. A word that is not a kind is returned unchanged.
     String draw(String kind) {
         return switch (kind) {
             case "newId" ->

@@ -17,9 +17,9 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// What a comparison with Redis cannot show of streams: costs, limits and waiting.
+/// Tests the properties of streams that a comparison with Redis cannot show: costs, limits and blocking.
 final class StreamsTest {
-    /// `-Dmurmur.entries=1000000` tries a longer stream.
+    /// The length of the stream. Use `-Dmurmur.entries=1000000` to test a longer stream.
     private static final int ENTRIES = Integer.getInteger("murmur.entries", 10_000);
 
     private final MemoryKeys keys = new MemoryKeys();
@@ -83,7 +83,7 @@ final class StreamsTest {
         assertTrue(((Reply.Whole) firstField("XINFO CONSUMERS s g", "inactive")).value() >= 0);
     }
 
-    /// Redis 7.2 reads this format but cannot write it, so no comparison finds it.
+    /// Redis 7.2 reads this format but cannot write it, so the comparison with Redis does not cover it.
     @Test
     void infersWhatAGroupHasReadFromAPayloadOfRedis6() {
         for (int lastRead = 0; lastRead <= 4; lastRead++) {
@@ -96,7 +96,8 @@ final class StreamsTest {
         }
     }
 
-    /// A stream with the ids 1 to 3 and one group, made by cutting the counters out of a payload of today.
+    /// Returns the Redis 6 payload of a stream with the ids 1 to 3 and one group. It is built by removing the
+    /// counters from a payload in the current format.
     private byte[] payloadOfRedis6(int lastRead) {
         run("DEL s");
         IntStream.rangeClosed(1, 3).forEach(i -> run("XADD s " + i + " job " + i));
@@ -104,7 +105,7 @@ final class StreamsTest {
         // First id, greatest deleted id, entries added, number of groups, version, checksum.
         int behindLastId = 2 + 2 + 1 + 1 + 2 + Long.BYTES;
         BytesWriter old = new BytesWriter(modern.length).u8(15).raw(modern, 1, modern.length - 1 - behindLastId);
-        // One group without pending entries or consumers, the version, and room for the checksum.
+        // One group without pending entries or consumers, the version, and space for the checksum.
         byte[] payload = old.raw(new byte[] {1, 1, 'g', (byte) lastRead, 0, 0, 0, 9, 0})
                 .i64(0)
                 .toByteArray();

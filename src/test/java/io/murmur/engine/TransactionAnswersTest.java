@@ -22,11 +22,12 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.opentest4j.AssertionFailedError;
 
-/// Has two clients do the same at a whole server and at a real Redis: random commands by themselves, in transactions
-/// and in scripts, between `WATCH` and commands that are misplaced or malformed. Compares every reply, and all keyspace
-/// events and messages in their order.
+/// Runs the same steps with two clients against a complete Murmur server and against a real Redis. The steps are
+/// random commands, sent alone, in transactions and in scripts. They are mixed with `WATCH` and with misplaced or
+/// malformed commands. The test compares every reply, and all keyspace events and messages in their order.
 ///
-/// `-Dmurmur.steps=100000` makes more steps, `-Dmurmur.seed=7` those of one seed. What may differ: [RedisDifferences].
+/// Use `-Dmurmur.steps=100000` to run more steps, and `-Dmurmur.seed=7` to run only one seed. [RedisDifferences]
+/// lists the allowed differences.
 @Execution(ExecutionMode.CONCURRENT)
 final class TransactionAnswersTest {
 
@@ -37,7 +38,8 @@ final class TransactionAnswersTest {
     private static final Pattern KEY = Pattern.compile("(k|list|hash|z?set|stream|sketch)\\d|bits|lex");
     private static final Pattern BLOCKING = Pattern.compile("B[LRZ].*");
 
-    /// With other arguments than their templates give them, their replies are left to chance.
+    /// The commands whose arguments are never damaged. With arguments that differ from their templates, their
+    /// replies would be random.
     private static final Pattern NEVER_DAMAGED = Pattern.compile("SPOP|.RAND.*|.SCAN|SORT.*|GEO(RADIUS|SEARCH).*");
 
     private static final List<String> WITHOUT_KEYS = List.of(
@@ -138,7 +140,8 @@ final class TransactionAnswersTest {
         }
     }
 
-    /// What is sent, and the command whose reply comes back: they differ for a script.
+    /// The words that are sent, and the command whose reply comes back. The two differ when the command runs in a
+    /// script.
     private record Sent(List<String> words, List<String> command) {
 
         static Sent of(String line) {
@@ -158,7 +161,7 @@ final class TransactionAnswersTest {
         private final RandomCommands commands;
         private final List<Sent> history = new ArrayList<>();
 
-        /// The commands that the open transaction of `client` has.
+        /// The commands that are queued in the open transaction of `client`.
         private final List<Sent> queued = new ArrayList<>();
 
         Dialogue(
@@ -266,7 +269,7 @@ final class TransactionAnswersTest {
             return new Sent(words, command);
         }
 
-        /// Now and then a command loses its last argument, or gets one more.
+        /// Occasionally removes the last argument of a command, or adds one more.
         private List<String> damaged(List<String> command) {
             if (random.nextInt(8) > 0
                     || NEVER_DAMAGED.matcher(command.getFirst()).matches()) {

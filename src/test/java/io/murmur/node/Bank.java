@@ -26,7 +26,7 @@ final class Bank implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Future<Void>> clients = new ArrayList<>();
 
-    /// Opens the accounts, and starts a client at each port.
+    /// Creates the accounts, and starts a client for each port.
     Bank(int... ports) throws IOException {
         try (RawClient client = new RawClient(ports[0])) {
             for (int account = 0; account < ACCOUNTS; account++) {
@@ -60,7 +60,7 @@ final class Bank implements AutoCloseable {
         return transfers.get();
     }
 
-    /// The sum of the accounts at a server where nothing changes them.
+    /// Returns the sum of all accounts on a server. No transfers may be running on that server.
     static long totalAt(int port) throws IOException {
         long total = 0;
         try (RawClient client = new RawClient(port)) {

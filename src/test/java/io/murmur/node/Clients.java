@@ -13,7 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/// Creates and sends writes of clients. Each write is an operation of its own and is sent once.
+/// Creates and sends client writes. Each write is a separate operation and is sent once.
 final class Clients {
 
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(60);
@@ -21,13 +21,13 @@ final class Clients {
 
     private long operations;
 
-    /// Creates a write that the client never repeats.
+    /// Creates a write that the client never retries.
     ClientOperation.Put put(int node, Key key, Mutation mutation) {
         return new ClientOperation.Put(
                 key, mutation, null, new OperationId(node + 1, ++operations), AttemptCount.ONLY, 0);
     }
 
-    /// Creates a write that the client may repeat. The node that is asked carries it out itself.
+    /// Creates a write that the client may retry. The node that receives the write executes it itself.
     ClientOperation.Put named(int node, Key key, Mutation mutation) {
         return new ClientOperation.Put(
                 key, mutation, null, new OperationId(node + 1, ++operations), AttemptCount.FIRST, 0);

@@ -12,10 +12,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A spread namespace that commits across groups gives the replies of one that keeps its keys together.
+/// Tests that a spread namespace with cross-group transactions gives the same replies as a namespace with one Raft
+/// group.
 final class CrossGroupPathTest {
 
-    /// `@` stands for the prefix of the keys, and `_` for a space within an argument.
+    /// The commands to compare. `@` stands for the prefix of the keys, and `_` stands for a space within an
+    /// argument.
     private static final String COMMANDS = """
         MSET @a 1 @b 2 @c 3 @d 4 @e 5 @a 6
         MGET @e @none @a @b @a @c
@@ -112,7 +114,7 @@ final class CrossGroupPathTest {
                 .toArray(String[]::new));
     }
 
-    /// No group alone exceeds its limit.
+    /// Checks that a reply is rejected if it is too large in total, although no single group exceeds its limit.
     private static void refusesTooLargeReply(OperatedNodes nodes) throws IOException {
         List<String> read = new ArrayList<>(List.of("MGET"));
         for (int key = 0; key < 32; key++) {

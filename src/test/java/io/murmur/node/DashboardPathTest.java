@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The documents of the dashboard on real nodes, with commands in every kind of namespace.
+/// Tests the dashboard's JSON documents on real nodes, with commands in every kind of namespace.
 final class DashboardPathTest {
 
     private static final List<String> NAMESPACES = List.of("active", "default", "passive", "paxos", "spread");

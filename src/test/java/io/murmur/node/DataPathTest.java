@@ -30,8 +30,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Operations of clients through coordinators, lanes, readers and frames. Three nodes run in one process, with
-/// real data directories; their frames go from actor to actor.
+/// Tests client operations on their way through coordinators, lanes, readers and frames. Three nodes run in one
+/// process with real data directories. Their frames are passed directly from actor to actor.
 final class DataPathTest {
 
     private static final int IN_FLIGHT_MAX = 4;
@@ -92,8 +92,8 @@ final class DataPathTest {
         assertEquals("3", get(1, "a"));
     }
 
-    /// The crash may have lost events with counters of the old lease. So a lane abandons that lease before it
-    /// serves requests.
+    /// The crash may have lost events whose counters came from the old lease. A lane therefore abandons that lease
+    /// before it serves requests.
     @Test
     void lanesAbandonOldLeaseBeforeServing() throws Exception {
         put(0, "a", "1");
@@ -103,7 +103,7 @@ final class DataPathTest {
         assertEquals("2", get(1, "a"));
     }
 
-    /// Every lane and reader gets a request that has timed out, and must not carry it out.
+    /// Every lane and reader gets a request that has timed out, and must not execute it.
     @Test
     void dropsExpiredRequests() {
         for (int partition = 0; partition < ThreeNodes.PARTITIONS; partition++) {
@@ -128,7 +128,8 @@ final class DataPathTest {
         assertEquals("2", get(2, "a"));
     }
 
-    /// Writes of its clients are forwarded to the other replicas. They fail only when no replica has room.
+    /// The node forwards its clients' writes to the other replicas. The writes fail only when no replica has disk
+    /// space.
     @Test
     void nodeWithFullDiskForwardsWrites() {
         put(0, "a", "1");
@@ -199,7 +200,8 @@ final class DataPathTest {
         return operation(0, "key" + number, "v");
     }
 
-    /// The node must not carry out what it refused, and must serve again once earlier writes have finished.
+    /// The node must not execute the writes that it rejected. It must accept writes again once the earlier writes
+    /// have finished.
     @Test
     void refusesWritesAboveInFlightLimit() throws Exception {
         ReplicationLimits usual = ReplicationLimits.DEFAULT;

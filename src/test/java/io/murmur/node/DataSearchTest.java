@@ -14,8 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Where a node with `data = data/n1` finds its data directory. The path counts from the folder of the
-/// configuration. Earlier versions counted it from the folder in which the node was started.
+/// Tests where a node with `data = data/n1` finds its data directory. The path is relative to the directory of the
+/// configuration file. In earlier versions it was relative to the working directory.
 final class DataSearchTest {
 
     @TempDir
@@ -60,7 +60,7 @@ final class DataSearchTest {
         assertTrue(said.contains(byFile.toString()) && said.contains(byStart.toString()), said);
     }
 
-    /// Something else stands where the search would create a link: a file, or a link to an empty disk.
+    /// The path where the search would create a link is already taken by a file, or by a link to an empty disk.
     @Test
     void replacesNothingByItsLink() throws Exception {
         fill(byStart);

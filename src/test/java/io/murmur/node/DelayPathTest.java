@@ -23,12 +23,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A delay that a test causes in one of three nodes must show at its stage of the latency breakdown, and all
-/// stages must sum up to the whole. Only lower bounds are checked, so that no test fails on a slow machine.
+/// Tests that a delay injected into one of three nodes appears in the right stage of the latency breakdown, and that
+/// the stages add up to the total. Only lower bounds are checked, so that no test fails on a slow machine.
 class DelayPathTest {
 
     private static final long SLOW_MILLIS = 1_200;
-    /// The part of a delay that must be found. The delay may have begun before the operation did.
+    /// The minimum part of a delay that the breakdown must show. The delay may have begun before the operation did.
     private static final long FOUND_NANOS_MIN = 800_000_000;
 
     @AutoClose

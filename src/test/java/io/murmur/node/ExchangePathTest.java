@@ -21,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Exchanges with real actors, data directories and frames. A node must get the writes it missed without any
-/// read.
+/// Tests anti-entropy exchanges with real actors, data directories and frames. A node must get the writes that it
+/// missed, even if no client reads them.
 @Execution(ExecutionMode.CONCURRENT)
 final class ExchangePathTest {
 
@@ -65,7 +65,8 @@ final class ExchangePathTest {
         trio.reconnect();
         await("node 2 holds what the others do", () -> holdsAllOf(2, 0));
         assertArrayEquals(trio.rowOf(0, key(7)), trio.rowOf(1, key(7)));
-        // Some keys are fetched twice, since node 2 may ask both other nodes before the first has answered.
+        // Some keys are fetched twice, because node 2 may send requests to both other nodes before the first one has
+        // replied.
         assertTrue(trio.exchanges(2).fetchedByClocks() >= KEYS);
         assertEquals(0, trio.exchanges(2).fetchedByTrees());
         assertEquals(

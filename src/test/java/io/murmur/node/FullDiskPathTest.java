@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// All disks of a cluster are down to their reserve.
+/// Tests a cluster in which the free space of every disk has dropped to the reserve.
 final class FullDiskPathTest {
 
     private static void startAll(OperatedNodes nodes, String settings) throws Exception {
@@ -52,7 +52,7 @@ final class FullDiskPathTest {
         try (OperatedNodes nodes = new OperatedNodes(folder)) {
             startAll(nodes, "");
             nodes.writeAll(1, "value");
-            // Replicas differ when their disks fill up: n3 lacks some keys, and only n1 has the last one.
+            // The replicas differ when their disks fill up: n3 lacks some keys, and only n1 has the last key.
             nodes.stop(3);
             for (String key : OperatedNodes.KEYS) {
                 Clients.await(
@@ -78,7 +78,7 @@ final class FullDiskPathTest {
                 }
             }
             Clients.await("KEYS", () -> nodes.ask(1, "KEYS", "*").contains("passive:unreplicated"));
-            // A flush deletes what it reads, and a passive key is read at one replica.
+            // A flush deletes only the keys that it reads, and it reads a passive key from only one replica.
             for (int node : List.of(3, 1)) {
                 Clients.await("FLUSHALL", () -> nodes.ask(node, "FLUSHALL").equals("OK"));
             }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Gossip between three nodes: the report of each node reaches the others.
+/// Tests gossip between three nodes. The report of each node must reach the others.
 final class GossipPathTest {
 
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);

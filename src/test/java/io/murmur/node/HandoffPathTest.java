@@ -14,8 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Hinted handoff with real actors, data directories and frames. Each partition has one replica and the
-/// namespace is sloppy. So another node must take the writes for a replica that cannot be reached.
+/// Tests hinted handoff with real actors, data directories and frames. Each partition has one replica, and the
+/// namespace uses a sloppy quorum. A fallback node must therefore accept the writes for an unreachable replica.
 final class HandoffPathTest {
 
     private static final int KEYS = 40;

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// HyperLogLogs with real actors, data directories and frames. Elements added through all nodes are merged, and
-/// the number of additions that are stored beside each other stays small.
+/// Tests HyperLogLogs with real actors, data directories and frames. Elements added through different nodes must be
+/// merged, and the number of additions that are stored as siblings must stay small.
 final class HyperLogLogPathTest {
 
     private static final Key KEY = Key.of("visitors");

@@ -54,7 +54,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The Java client with three nodes in this process. All tests share the cluster, and use keys of their own.
+/// Tests the Java client against three nodes in this process. All tests share the cluster, and each test uses its own
+/// keys.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
 @Timeout(180)
@@ -97,7 +98,7 @@ final class JavaClientPathTest {
         return MurmurClient.connect(settings(options).build());
     }
 
-    /// The limits of time are long, because the machine may be busy.
+    /// Returns client settings with long timeouts, because the machine may be busy.
     private ClientSettings.Builder settings(String options) {
         return ClientSettings.builder()
                 .url("murmur://127.0.0.1:" + nodes.node(1).view().singlePort()
@@ -334,7 +335,7 @@ final class JavaClientPathTest {
                 () -> nodes.ask(node, "CLIENT", "LIST").contains("name=murmur-client"));
     }
 
-    /// Increments until it is over. Each reply must be one more than the last.
+    /// Increments `key` until `isOver` is set. Each reply must be one more than the previous reply.
     private CompletableFuture<Long> count(String key, AtomicBoolean isOver) {
         return CompletableFuture.supplyAsync(
                 () -> {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// A node that reaches neither of the two other replicas.
+/// Tests the leaderless model of a node that can reach neither of the two other replicas.
 final class LeaderlessModelTest {
 
     private static final List<NodeId> NODES = List.of(new NodeId(1), new NodeId(2), new NodeId(3));

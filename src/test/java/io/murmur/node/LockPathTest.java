@@ -11,8 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Locks, and plans that set `commit`, on three nodes in this process. The nodes join one by
-/// one, so members also accept the feature level of an applicant.
+/// Tests locks, and plans that set `commit`, on three nodes in this process. The nodes join one by one, so the test
+/// also checks that members accept the feature level of a joining node.
 @Execution(ExecutionMode.CONCURRENT)
 final class LockPathTest {
 
@@ -35,7 +35,7 @@ final class LockPathTest {
                             .equals("OK"));
             nodes.plan(1, "namespace default commit=two-phase").assertIs(1, "needs protocol = raft and together = off");
 
-            // Each node stops once, so the leader is among them.
+            // Each node stops once, so the leader stops at least once.
             for (int node = 1; node <= 3; node++) {
                 nodes.stop(node);
                 token = handOver(nodes, node % 3 + 1, "door", token);
@@ -51,9 +51,9 @@ final class LockPathTest {
         nodes.plan(1, "commit").assertIs(0, "The last plan is done");
     }
 
-    /// Passes a lock to a new owner, who writes a fenced key. Returns the new token.
+    /// Passes a lock to a new owner, which writes a fenced key. Returns the new token.
     ///
-    /// @param held the token of the current owner; 0 if there is none
+    /// @param held the token of the current owner, or 0 if there is no owner
     private static long handOver(OperatedNodes nodes, int node, String lock, long held) throws Exception {
         String owner = "after " + held;
         String data = lock + ":data";

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import picocli.CommandLine;
 
-/// Changes a cluster of nodes in this process by `murmur plan`, as an operator would.
+/// Changes a cluster of nodes in this process with `murmur plan`, as an operator would.
 @Execution(ExecutionMode.CONCURRENT)
 final class MembershipPathTest {
 
@@ -49,7 +49,9 @@ final class MembershipPathTest {
         }
     }
 
-    /// @param known how many of the first nodes its configuration names
+    /// Starts the next node.
+    ///
+    /// @param known the number of nodes that its configuration lists, counted from the first node
     private void start(int known) throws Exception {
         int node = nodes.size();
         String addresses = IntStream.range(0, known)
@@ -75,7 +77,7 @@ final class MembershipPathTest {
                                 && view.members().stream().allMatch(member -> member.reachable() && member.answers())));
     }
 
-    /// Runs `murmur plan` at the second node, and returns what it prints.
+    /// Runs `murmur plan` against the second node, and returns the output.
     private String plan(String line) {
         StringWriter printed = new StringWriter();
         PrintWriter writer = new PrintWriter(printed, true);

@@ -24,7 +24,7 @@ import io.murmur.server.redis.statistics.KeyStatistics;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What happens to objects for which a lane has no room.
+/// Tests how the dispatcher handles objects when the queue of a lane is full.
 final class MessageDispatcherTest {
 
     private static final NodeId OTHER = new NodeId(2);

@@ -27,14 +27,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// `backup`, `restore` and `export` on three nodes with every kind of namespace, while clients transfer money.
+/// Tests `backup`, `restore` and `export` on three nodes with every kind of namespace, while clients transfer money.
 @Execution(ExecutionMode.CONCURRENT)
 final class OnlineBackupPathTest {
 
     private static final List<String> PREFIXES = List.of("", "spread:", "paxos:", "active:", "passive:");
     private static final int STRINGS = 80;
 
-    /// For every namespace, in the databases 0 and 3.
+    /// The writes that are executed in every namespace, in the databases 0 and 3.
     private static final String WRITES = """
         SET @text value
         SET @expiring value PXAT 99999999999999
@@ -59,7 +59,7 @@ final class OnlineBackupPathTest {
         EXISTS @deleted
         """;
 
-    /// Keys that are stored in pages.
+    /// The writes that create keys large enough to be stored in pages.
     private static final String LARGE_WRITES = """
         EVAL for_i=1,30000_do_redis.call('rpush',KEYS[1],'element'..i)_end 1 @list
         EVAL for_i=1,500_do_redis.call('xadd',KEYS[1],i..'-1','field',i)_end 1 @stream

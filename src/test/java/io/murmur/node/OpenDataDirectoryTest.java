@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What a data directory decides, and what its operator can decide for one start.
+/// Tests which settings a data directory determines, and what the operator can override for one start.
 final class OpenDataDirectoryTest {
 
     @TempDir
@@ -43,7 +43,8 @@ final class OpenDataDirectoryTest {
         }
     }
 
-    /// Makes a closed directory look like that of a released version whose cluster has this level.
+    /// Makes a closed directory look as if a released version had written it, in a cluster with the feature level
+    /// `common`.
     private static void makeReleased(Path directory, int common) throws IOException {
         DataDirectories.setLevel(directory, Identity.LEVEL_OF_FORMAT_1);
         new DurableFile(directory.resolve(FeatureTracker.FILE))
@@ -75,7 +76,7 @@ final class OpenDataDirectoryTest {
         assertTrue(refusal.contains("uses feature level 999"), refusal);
     }
 
-    /// As with a profile that is included later.
+    /// The configured number of lanes can change, for example when a profile is included later.
     @Test
     void keepsTheLanesItWasMadeWith() throws Exception {
         open(1).dataDirectory().close();

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
-/// Nodes n1 to n3 in this process, with every kind of namespace, and the commands of an operator.
+/// Runs the nodes n1 to n3 in this process, with every kind of namespace, and runs operator commands against them.
 final class OperatedNodes implements AutoCloseable {
 
     /// One key of each kind of namespace.
@@ -36,7 +36,7 @@ final class OperatedNodes implements AutoCloseable {
 
     private static final int NODES = 3;
 
-    /// How a command has ended.
+    /// The exit code and output of a command.
     record Ended(int exitCode, String output) {
 
         void assertIs(int expected, String part) {
@@ -45,7 +45,7 @@ final class OperatedNodes implements AutoCloseable {
         }
     }
 
-    /// The messages with which nodes have asked for the end of their process.
+    /// The messages with which nodes have requested that their process exit.
     final List<String> stops = new CopyOnWriteArrayList<>();
 
     private final Path folder;
@@ -74,9 +74,9 @@ final class OperatedNodes implements AutoCloseable {
         return "\"n" + node + "=" + address(node) + "\"";
     }
 
-    /// Writes the configuration of a node.
+    /// Creates the configuration of a node.
     ///
-    /// @param named how many of the first nodes it names
+    /// @param named the number of nodes that the configuration lists, counted from n1
     void configure(int node, int named, String more) throws Exception {
         String entries = Stream.iterate(1, each -> each + 1)
                 .limit(named)
@@ -100,7 +100,7 @@ final class OperatedNodes implements AutoCloseable {
                         node, data(node), ports.get(node - 1), entries, named, more))));
     }
 
-    /// Starts a node as with `--accept-loss`, which changes nothing where nothing was lost.
+    /// Starts nodes as with `--accept-loss`. The flag has no effect if no data was lost.
     void start(int... some) throws StartRefused {
         for (int node : some) {
             nodes.put(node, MurmurNode.start(Objects.requireNonNull(settings.get(node)), true, stops::add));
@@ -130,7 +130,7 @@ final class OperatedNodes implements AutoCloseable {
         }
     }
 
-    /// Waits until an empty node has taken the place of a lost one, and starts it again as its process would.
+    /// Waits until an empty node has replaced a lost node, and then restarts it as its process would.
     void restartInPlaceOfLost(int node) throws Exception {
         node(node).awaitEnd();
         assertTrue(node(node).beginsAnew());
@@ -139,7 +139,7 @@ final class OperatedNodes implements AutoCloseable {
 
     void wipe(int node) throws IOException {
         if (Files.exists(data(node))) {
-            // Moved, since a node that has stopped may still be writing a small file.
+            // Move the directory instead of deleting it, because a stopped node may still be writing a small file.
             Files.move(data(node), Files.createTempDirectory(folder, "wiped").resolve("data"));
         }
     }
@@ -158,7 +158,7 @@ final class OperatedNodes implements AutoCloseable {
         }
     }
 
-    /// Waits until these nodes are ready, and each of them counts on the replicas of all of them.
+    /// Waits until these nodes are ready, and each of them considers the replicas on all of them available.
     void awaitInTouch(int... some) throws Exception {
         for (int node : some) {
             Clients.await(
@@ -181,7 +181,7 @@ final class OperatedNodes implements AutoCloseable {
         }
     }
 
-    /// Sets all [#KEYS], and waits until each running node shows them.
+    /// Sets all [#KEYS], and waits until each running node returns the new value.
     void writeAll(int node, String value) throws Exception {
         for (String key : KEYS) {
             Clients.await("SET " + key, () -> ask(node, "SET", key, value).equals("OK"));

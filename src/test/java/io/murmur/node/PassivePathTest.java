@@ -16,8 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Passive namespaces with real actors, data directories and frames. Replicas fetch writes from the node that
-/// took them.
+/// Tests passive namespaces with real actors, data directories and frames. Replicas fetch writes from the node that
+/// accepted them.
 final class PassivePathTest {
 
     private static final int KEYS = 200;
@@ -32,7 +32,7 @@ final class PassivePathTest {
         trio = new ThreeNodes(folder);
     }
 
-    /// Every other key is in a numbered database.
+    /// Returns a test key. Every second key is in a numbered database.
     private static Key key(int number) {
         return Key.in(number % 2, ("passive:" + number).getBytes(StandardCharsets.UTF_8));
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Three nodes in this process, with a `paxos` namespace and without a `raft` namespace.
+/// Tests three nodes in this process that have a `paxos` namespace and no `raft` namespace.
 @Execution(ExecutionMode.CONCURRENT)
 final class PaxosPathTest {
 
@@ -72,7 +72,7 @@ final class PaxosPathTest {
         }
     }
 
-    /// A takeover can add a round, so each case is retried.
+    /// Checks the Paxos rounds that are reported for commands. A takeover can add a round, so each case is retried.
     private void namesTheRoundsOfCommands() throws Exception {
         AtomicInteger keys = new AtomicInteger();
         await(

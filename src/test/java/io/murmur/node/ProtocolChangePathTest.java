@@ -26,7 +26,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import picocli.CommandLine;
 
-/// Changes the protocol of `default` by plans, on a node in this process.
+/// Changes the protocol of the namespace `default` with plans, on a node in this process.
 @Execution(ExecutionMode.CONCURRENT)
 final class ProtocolChangePathTest {
 
@@ -122,7 +122,7 @@ final class ProtocolChangePathTest {
         restart();
 
         change("protocol=raft together=off");
-        // The first groups would remember this id, and refuse another command.
+        // The original groups would remember this id and reject a different command that uses it.
         assertReply("2", "KV.ONCE", "id", "RPUSH", "k", "b", "c");
         restart();
         assertReply("[\"b\", \"c\"]", "LRANGE", "k", "0", "-1");

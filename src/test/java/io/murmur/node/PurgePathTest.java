@@ -33,8 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Purging with real actors and data directories. A deleted key leaves no row on any disk, but is purged only
-/// after all replicas have agreed.
+/// Tests purging with real actors and data directories. A deleted key must leave no row on any disk, but it may be
+/// purged only after all replicas have agreed.
 @Execution(ExecutionMode.CONCURRENT)
 final class PurgePathTest {
 
@@ -135,8 +135,8 @@ final class PurgePathTest {
         assertEquals(Verdict.AGREED, trio.verify(0, true).verdict());
     }
 
-    /// A client reads a value that only one node holds, and deletes it through another node. Then the first
-    /// node loses its data directory. So the delete names an event that no replica has.
+    /// A client reads a value that only one node holds, and deletes it through another node. Then the first node
+    /// loses its data directory. The delete now refers to an event that no replica has.
     @Test
     void purgesDeletesThatNameLostEvents() throws Exception {
         Key key = key(0);
@@ -169,7 +169,7 @@ final class PurgePathTest {
         return before;
     }
 
-    /// Deletes from before a start are found in the index.
+    /// The node finds deletes from before its start in the index.
     @Test
     void purgesDeletesFromBeforeStart() throws Exception {
         trio.close();

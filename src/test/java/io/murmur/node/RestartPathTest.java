@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Nodes with every kind of namespace start again after they have missed or lost something.
+/// Tests the restart of nodes that have missed writes or lost data, with every kind of namespace.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(2)
 final class RestartPathTest {
@@ -58,7 +58,8 @@ final class RestartPathTest {
                 view.readiness().detail());
     }
 
-    /// Only `raft` keys are written, and all leaders are restarted, so only the heartbeats can have told.
+    /// Only `raft` keys are written, and all leaders are restarted. Only the heartbeats can therefore have revealed
+    /// that the copy is old.
     @Test
     void anOldCopyIsRefusedAndIsReadyOnlyWhenItHasFetchedEverything() throws Exception {
         form(1, 2, 3);
@@ -120,7 +121,7 @@ final class RestartPathTest {
         nodes.awaitAll(1, "old");
     }
 
-    /// By its old map the restored replica is the only one, and could elect itself.
+    /// According to its old partition map, the restored replica is the only replica and could elect itself.
     @Test
     void aBackupFromBeforeTheClusterGrewDoesNotLeadAlone() throws Exception {
         form(1);
@@ -143,7 +144,7 @@ final class RestartPathTest {
         assertEquals(List.of(), nodes.stops);
     }
 
-    /// One replica is no majority, so it cannot refill the other one without the operator.
+    /// One of two replicas is not a majority, so it cannot rebuild the other replica without the operator.
     @Test
     void oneOfTwoNodesIsRestoredWithRecover() throws Exception {
         form(1, 2);

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Goes back to backups as `src/docs/restore.md` says, and as it says not to, with every kind of namespace.
+/// Restores backups with every kind of namespace, both in the ways that `src/docs/restore.md` recommends and in the
+/// ways that it warns against.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(2)
 final class RestorePathTest {
@@ -26,7 +27,8 @@ final class RestorePathTest {
         return folder.resolve("backup" + node);
     }
 
-    /// Without retries: `recover` has said that the node serves.
+    /// Checks that the node serves all keys. There are no retries, because `recover` has already reported that the
+    /// node is serving.
     private static void assertServes(OperatedNodes nodes, int node, String value) throws Exception {
         for (String key : OperatedNodes.KEYS) {
             assertEquals('"' + value + '"', nodes.ask(node, "GET", key), key);
@@ -86,7 +88,8 @@ final class RestorePathTest {
             }
             assertThreeStewards(nodes, 1);
 
-            // As on Kubernetes: one backup, here from before the last recovery, and two empty nodes.
+            // Restore as on Kubernetes, with one backup and two empty nodes. This backup is from before the last
+            // recovery.
             nodes.stop(1, 2, 3);
             nodes.restore(1, backup(1));
             nodes.wipe(2);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Retries of sequenced operations through other nodes, on three nodes in this process.
+/// Tests retries of sequenced operations through other nodes, on three nodes in this process.
 @Execution(ExecutionMode.CONCURRENT)
 final class RetryPathTest {
 
@@ -37,7 +37,7 @@ final class RetryPathTest {
                                 .equals("OK"));
             }
 
-            // Each node stops once, so each leader is among them.
+            // Each node stops once, so every leader stops at least once.
             for (int node = 1; node <= 3; node++) {
                 count(nodes, node, node);
                 nodes.stop(node);
@@ -74,7 +74,7 @@ final class RetryPathTest {
                 nodes, node, "MULTI", "INCR spread:a", "DECR spread:b", "KV.ONCE transfers SEQ " + number + " " + end);
     }
 
-    /// Sends the commands on new connections until the last one has a reply that does not ask for a retry.
+    /// Sends the commands on new connections until the reply to the last command does not ask for a retry.
     private static String finalReply(OperatedNodes nodes, int node, String... commands) throws Exception {
         List<String> replies = new ArrayList<>();
         Clients.await("a final reply", () -> {

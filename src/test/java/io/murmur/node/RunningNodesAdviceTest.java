@@ -36,11 +36,14 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import picocli.CommandLine;
 
-/// What members of a cluster refuse each other, and what `murmur recover` refuses, with the way out that each sentence
-/// names: the test reads it and goes there. Three nodes run in this process, on data directories of their own.
+/// Tests the refusals between cluster members and the refusals of `murmur recover`. Each refusal message contains
+/// advice, and the test follows that advice. Three nodes run in this process, each with its own data directory.
 ///
-/// What the start of a process refuses is tried by `RefusalAdviceTest`, the flag `--accept-loss` between nodes by
-/// `RecoverIT` and `RestoredCopyIT`, and what nodes say before they have a cluster by `BootstrapAdviceTest`.
+/// Related tests:
+///
+/// - `RefusalAdviceTest` covers refusals at process start.
+/// - `RecoverIT` and `RestoredCopyIT` cover the flag `--accept-loss` between nodes.
+/// - `BootstrapAdviceTest` covers the messages of nodes that have no cluster yet.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(2)
 final class RunningNodesAdviceTest {
@@ -127,7 +130,8 @@ final class RunningNodesAdviceTest {
         await(advice, () -> node(node).view().readiness().detail().contains(advice));
     }
 
-    /// A node goes on here after it has asked for its end. So it may find several reasons, in any order.
+    /// Checks that a node requests its exit with this advice. In this test a node keeps running after that request,
+    /// so it may report several reasons in any order.
     private void assertStops(String advice) throws InterruptedException {
         String sentence = "";
         while (!sentence.contains(advice)) {
@@ -142,7 +146,7 @@ final class RunningNodesAdviceTest {
         }
     }
 
-    /// Runs `murmur recover` at the first node, and returns what it prints.
+    /// Runs `murmur recover` against the first node, and returns the output.
     private String recover(String... arguments) {
         StringWriter printed = new StringWriter();
         PrintWriter writer = new PrintWriter(printed, true);
@@ -198,7 +202,7 @@ final class RunningNodesAdviceTest {
         Files.move(data(2), away);
         start(2);
         awaitSaid(2, "if most disks are lost, name the nodes that are left in murmur recover");
-        // The command waits for the empty node, which is restarted here as its process would do.
+        // The command waits for the empty node. The test restarts that node, as its process would.
         CompletableFuture<String> ended = CompletableFuture.supplyAsync(
                 () -> recover("--nodes", "n0,n1", "--accept-loss"), Thread::startVirtualThread);
         node(2).awaitEnd();

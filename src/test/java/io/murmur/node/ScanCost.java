@@ -25,9 +25,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// Compares what a page of `SCAN` costs from two replicas and from one. Each round lists all pages of all
-/// partitions, in one cluster after the other. A cluster is three nodes in this process, with real actors and
-/// data directories. All replicas hold the same keys, and frames go from actor to actor without a network.
+/// Compares the cost of a `SCAN` page that is read from two replicas with the cost of a page from one replica.
+///
+/// Each round lists all pages of all partitions, in one cluster after the other. A cluster is three nodes in this
+/// process, with real actors and data directories. All replicas hold the same keys, and frames go from actor to actor
+/// without a network.
 @Command(
         name = "load-tests/run scan-cost",
         mixinStandardHelpOptions = true,
@@ -35,7 +37,7 @@ import picocli.CommandLine.Spec;
 public final class ScanCost implements Callable<Integer> {
 
     private static final int ROUNDS = 7;
-    /// Rounds that are ignored, since the JIT compiler is still at work.
+    /// The number of warm-up rounds. They are ignored, because the JIT compiler is still working.
     private static final int COLD_ROUNDS = 2;
     private static final int WRITES_AT_ONCE = 200;
     private static final int MAJORITY = 2;
@@ -48,9 +50,9 @@ public final class ScanCost implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "KEYS", description = "How many keys (default: ${DEFAULT-VALUE}).")
     private int keys = 100_000;
 
-    /// One pass over all keys.
+    /// The measurements of one pass over all keys.
     ///
-    /// @param bytes size of the frames that the asked node has received
+    /// @param bytes the size of the frames that the queried node has received
     private record Walk(int pages, int keys, long nanos, long cpuNanos, long bytes) {
 
         double micros() {
@@ -66,8 +68,8 @@ public final class ScanCost implements Callable<Integer> {
         }
     }
 
-    /// Measures and prints. Ends the process even after a failure, since thread pools of the nodes would keep
-    /// it alive.
+    /// Runs the measurement and prints the results. Exits the process even after a failure, because the nodes'
+    /// thread pools would keep it alive.
     public static void main(String[] arguments) {
         System.exit(new CommandLine(new ScanCost()).execute(arguments));
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Listing of keys in pages, with real actors, data directories and frames.
+/// Tests the listing of keys in pages, with real actors, data directories and frames.
 final class ScanPathTest {
 
     private static final int KEYS = 300;
@@ -105,7 +105,8 @@ final class ScanPathTest {
         assertShows(keys(KEYS / 3, KEYS + KEYS / 3), 1, 100);
     }
 
-    /// If the first replica is silent, the other one is asked for the page. If both are silent, the page fails.
+    /// If the first replica does not reply, the page is requested from the other replica. If neither replies, the
+    /// page fails.
     @Test
     void asksOtherReplicaWhenFirstIsSilent() {
         for (int number = 0; number < 20; number++) {

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Scrubbing with real actors and data directories. Rows that were changed on disk must be found without a
-/// request.
+/// Tests scrubbing with real actors and data directories. Rows that were changed on disk must be found without a
+/// client request.
 @Execution(ExecutionMode.CONCURRENT)
 final class ScrubPathTest {
 
@@ -44,8 +44,8 @@ final class ScrubPathTest {
         }
     }
 
-    /// Scrubbing makes the Merkle tree match the rows on disk. So exchanges see that one is missing, and fetch
-    /// it. The correction of the tree is in the journal.
+    /// Scrubbing corrects the Merkle tree to match the rows on disk. Anti-entropy exchanges then notice the missing
+    /// row and fetch it. The correction of the tree is written to the journal.
     @Test
     void restoresRowLostWithItsIndexRow() throws Exception {
         byte[] row = trio.rowOf(0, VICTIM);

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Sessions with real actors, data directories and frames, in a passive namespace. There a write is on one
-/// replica when it is acknowledged, and a read asks one replica. Still a client must read its own writes
+/// Tests sessions in a passive namespace, with real actors, data directories and frames. In such a namespace, a write
+/// is on one replica when it is acknowledged, and a read queries one replica. A client must still read its own writes
 /// through any node.
 final class SessionPathTest {
 
@@ -65,7 +65,7 @@ final class SessionPathTest {
         }
     }
 
-    /// A write that did not know the previous one would become its sibling.
+    /// A write whose context did not contain the previous write would become a sibling of that write.
     @Test
     void writesSupersedeSeenVersionsThroughEveryNode() {
         for (int round = 0; round < ROUNDS; round++) {

@@ -14,7 +14,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/// Clients are sent to replicas in the order of the first release until every member knows the new order.
+/// Tests that clients are directed to replicas in the order of the first release until every member knows the new
+/// order.
 class SlotOrderTest {
 
     private static final PartitionMap PARTITION_MAP =

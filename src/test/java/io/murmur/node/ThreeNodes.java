@@ -102,7 +102,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
 import org.jspecify.annotations.Nullable;
 
-/// Three nodes in one process: everything between a client's operation and the disk, without servers and network.
+/// Runs three nodes in one process, with all components between a client's operation and the disk. There are no
+/// servers and no network.
 final class ThreeNodes {
 
     static final int PARTITIONS = 4;
@@ -160,7 +161,7 @@ final class ThreeNodes {
         this(folder, limits, scrub, purge, Rules.USUAL);
     }
 
-    /// Creates nodes whose default namespace has other settings than the usual ones.
+    /// Creates nodes whose default namespace has the given settings.
     ThreeNodes(Path folder, Rules rules) throws Exception {
         this(folder, ReplicationLimits.DEFAULT, ScrubSettings.DEFAULT, PurgeSettings.DEFAULT, rules);
     }
@@ -186,7 +187,9 @@ final class ThreeNodes {
         startAll(() -> {}, false);
     }
 
-    /// @param early runs when the nodes have been created, before any of their actors starts
+    /// Starts all nodes.
+    ///
+    /// @param early runs after the nodes have been created and before any of their actors starts
     private void startAll(Runnable early, boolean crashed) throws Exception {
         List<Opening.Opened> dataDirectories = new ArrayList<>();
         List<Peer> identities = new ArrayList<>();
@@ -304,7 +307,7 @@ final class ThreeNodes {
                 new ReplicaSupplies.Stops(fatal::add, fatal::add));
     }
 
-    /// Returns what a node knows by gossip of another node or of itself; null if nothing.
+    /// Returns the gossip report that a node has about another node or about itself, or null if it has none.
     @Nullable
     DatedReport heard(int index, int of) {
         GossipView reported =
@@ -357,14 +360,14 @@ final class ThreeNodes {
         return submit(index, operation).orTimeout(SECONDS_MAX, TimeUnit.SECONDS).join();
     }
 
-    /// Has a short timeout, for operations that are expected to fail.
+    /// Executes an operation with a short timeout. Meant for operations that are expected to fail.
     Outcome askBriefly(int index, ClientOperation operation) {
         return submit(index, operation, 300)
                 .orTimeout(SECONDS_MAX, TimeUnit.SECONDS)
                 .join();
     }
 
-    /// Drops all frames that a node sends. The node still takes the others for reachable.
+    /// Drops all frames that a node sends. The node still considers the others reachable.
     void mute(int index) {
         nodes.get(index).peers().replace(Map.of());
     }
@@ -393,7 +396,7 @@ final class ThreeNodes {
         connectAll();
     }
 
-    /// Blocks the disk of the node for `millis`. Returns when that has begun.
+    /// Blocks the node's disk for `millis`. Returns as soon as the disk is blocked.
     void occupyDisk(int index, long millis) throws InterruptedException {
         CountDownLatch begun = new CountDownLatch(1);
         JournalStore.Append append = new JournalStore(nodes.get(index).dataDirectory()).append("busy");
@@ -402,7 +405,7 @@ final class ThreeNodes {
         assertTrue(begun.await(SECONDS_MAX, TimeUnit.SECONDS));
     }
 
-    /// Carries out an operation and returns its trace.
+    /// Executes an operation and returns its trace.
     OperationTrace follow(int index, ClientOperation operation) {
         CompletableFuture<OperationTrace> answer = new CompletableFuture<>();
         nodes.get(index)
@@ -412,7 +415,7 @@ final class ThreeNodes {
         return answer.orTimeout(SECONDS_MAX, TimeUnit.SECONDS).join();
     }
 
-    /// Blocks the coordinator of the node for `millis`. Returns when that has begun.
+    /// Blocks the node's coordinator for `millis`. Returns as soon as the coordinator is blocked.
     void occupyCoordinator(int index, ClientOperation operation, long millis) throws InterruptedException {
         CountDownLatch begun = new CountDownLatch(1);
         nodes.get(index).path().coordinators().submit(operation, SECONDS_MAX * 1_000, (_, _) -> {
@@ -435,13 +438,13 @@ final class ThreeNodes {
         return answer;
     }
 
-    /// Delivers a message to a node, as if sent by itself, whose time to answer is over.
+    /// Delivers a message whose deadline has passed to a node, as if the node had sent the message to itself.
     void deliverTooLate(int index, Message message) {
         Node node = nodes.get(index);
         assertTrue(node.local().deliver(node.peer().node(), message, Timing.within(0)));
     }
 
-    /// The expired keys that all nodes together have counted.
+    /// Returns the total number of expired keys that the nodes have counted.
     long expiredKeys() {
         return keys.expired().sum();
     }
@@ -462,7 +465,7 @@ final class ThreeNodes {
         return nodes.get(index).statistics().damagedCount();
     }
 
-    /// Returns the row of a key on the disk of one node. No replica is asked.
+    /// Returns the row of a key directly from the disk of one node, without a request to a replica.
     byte @Nullable [] rowOf(int index, Key key) throws Exception {
         return nodes.get(index).dataDirectory().objects().object(new Partitions(PARTITIONS).of(key), key);
     }
@@ -499,7 +502,8 @@ final class ThreeNodes {
         full.remove(nodes.get(index).peer().node());
     }
 
-    /// Flips a bit in a node's row of `key` that no checksum of the storage notices. Restarts all nodes.
+    /// Flips a bit in a node's row of `key`, in a way that the storage's checksums do not detect. Restarts all
+    /// nodes.
     void corrupt(int index, Key key) throws Exception {
         byte[] row = Objects.requireNonNull(rowOf(index, key));
         row[row.length / 2] ^= 1;
@@ -558,7 +562,7 @@ final class ThreeNodes {
                 .join();
     }
 
-    /// Collects what the replicas know of a key, through one node.
+    /// Collects the state of a key on all replicas, through one node.
     KeyReport explain(int index, Key key) {
         return background
                 .get(index)
@@ -598,7 +602,7 @@ final class ThreeNodes {
         Invariant.check(early.isEmpty(), early::toString);
     }
 
-    /// These nodes send no heartbeats.
+    /// Ignores membership messages. The nodes of this fixture send no heartbeats.
     private static final class Deaf implements MembershipMessages {
         @Override
         public void greeted(FrameHeader header, Message message) {

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What real nodes tell clients that find nodes by themselves.
+/// Tests the topology that real nodes report to clients that discover nodes by themselves.
 final class TopologyPathTest {
 
     @TempDir
@@ -32,7 +32,7 @@ final class TopologyPathTest {
                         nodes.node(node).redisPort());
     }
 
-    /// The node that `asked` names as the leader of the default namespace.
+    /// Returns the node that `asked` reports as the leader of the default namespace.
     private static int leader(OperatedNodes nodes, int asked) throws IOException {
         String topology = topology(nodes, asked);
         Matcher found = Pattern.compile(
@@ -110,7 +110,8 @@ final class TopologyPathTest {
             List<String> left = List.of(address(nodes, other), address(nodes, last));
             Clients.await("another node is the master", () -> left.contains(master(nodes, other)));
 
-            // No Sentinel client has asked the last node. It has heard of them from the others.
+            // No Sentinel client has contacted the last node. It has learned about these clients from the other
+            // nodes.
             try (RawClient client = new RawClient(nodes.node(last).view().singlePort())) {
                 Clients.await("it serves", () -> client.ask("ROLE").equals("[\"master\", 0, []]"));
                 nodes.stop(other);

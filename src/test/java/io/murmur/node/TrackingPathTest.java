@@ -30,7 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Client-side caching on three nodes in this process, with every kind of namespace, and a proxy between the nodes.
+/// Tests client-side caching on three nodes in this process, with every kind of namespace and a proxy between the
+/// nodes.
 @Execution(ExecutionMode.CONCURRENT)
 final class TrackingPathTest {
 
@@ -84,7 +85,8 @@ final class TrackingPathTest {
         assertEquals(List.of(), nodes.stops);
     }
 
-    /// A reset names all tracked keys, so a case proves nothing if there was one. A busy machine can cause that.
+    /// Retries `attempt` until it succeeds without a reset. A reset invalidates all tracked keys, so an attempt
+    /// with a reset proves nothing. A busy machine can cause resets.
     private void withoutReset(Callable<Boolean> attempt) throws Exception {
         await("an attempt succeeds without a reset", () -> {
             String before = resets();
@@ -124,7 +126,8 @@ final class TrackingPathTest {
         } while (!reader.ask("GET " + key).equals(value));
     }
 
-    /// A replica that has missed a version does not know the writer, so the case may have to be repeated.
+    /// Returns whether a client's own writes cause no invalidation. A replica that has missed a version does not
+    /// know the writer, so the caller may have to retry.
     private boolean skipsOwnWrites(String prefix) throws Exception {
         String key = prefix + ++names;
         try (TrackingClient writer = TrackingClient.on(connect(2), "BCAST NOLOOP PREFIX " + key);
@@ -222,7 +225,8 @@ final class TrackingPathTest {
         nodes.awaitInTouch(1, 2, 3);
     }
 
-    /// Each node leads some group. A reset names no keys in broadcast mode, so these names come from the new leaders.
+    /// Checks that writes are reported after a change of leader. Each node leads some group. In broadcast mode a
+    /// reset lists no keys, so the key names must come from the new leaders.
     private void tellsOfWritesUnderNewLeaders() throws Exception {
         try (TrackingClient listener = TrackingClient.on(connect(2), "BCAST")) {
             nodes.stop(1);

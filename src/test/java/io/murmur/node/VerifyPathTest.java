@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Verification with real actors, data directories and frames. Rows that were changed on disk must be found,
-/// and their keys named.
+/// Tests verification with real actors, data directories and frames. Verification must find rows that were changed on
+/// disk, and must report their keys.
 @Execution(ExecutionMode.CONCURRENT)
 final class VerifyPathTest {
 
@@ -102,7 +102,7 @@ final class VerifyPathTest {
         assertEquals(VICTIM, found.flaw().key());
     }
 
-    /// A missing object must not be taken for a key that was never written.
+    /// A missing object must not be mistaken for a key that was never written.
     @Test
     void failsReadOfMissingObject() throws Exception {
         trio.loseObject(2, VICTIM);

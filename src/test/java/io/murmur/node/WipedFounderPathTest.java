@@ -12,7 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// A cluster has grown from one node, whose configuration still names no other, and that node loses its disk.
+/// Tests a cluster that has grown from one node, when that founder loses its disk. The founder's configuration still
+/// lists no other node.
 @Execution(ExecutionMode.CONCURRENT)
 final class WipedFounderPathTest {
 
@@ -27,7 +28,7 @@ final class WipedFounderPathTest {
             Clients.await(
                     "plan names the line", () -> nodes.plan(2, "").output().contains(line));
 
-            // No member can reach it while it starts.
+            // No member can reach the founder while it starts.
             nodes.stop(1, 2, 3);
             nodes.wipe(1);
             nodes.start(1);
@@ -41,7 +42,7 @@ final class WipedFounderPathTest {
             assertTrue(refusal.contains("Move " + nodes.data(1) + " away"), refusal);
             nodes.stops.clear();
 
-            // The members send it no heartbeats after this commit.
+            // The members send the founder no heartbeats after this commit.
             nodes.awaitInTouch(2, 3);
             nodes.plan(2, "replace n1").assertIs(0, "Draft");
             nodes.plan(2, "commit --no-watch").assertIs(0, "replace n1");

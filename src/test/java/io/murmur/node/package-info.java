@@ -1,4 +1,4 @@
-/// Tests of the order of replicas while a cluster is upgraded.
+/// Tests of whole nodes that run in the test's process, and of the classes that assemble a node.
 @NullMarked
 package io.murmur.node;
 

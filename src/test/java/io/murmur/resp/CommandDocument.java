@@ -80,7 +80,8 @@ final class CommandDocument {
                 (why, names) -> page.append("| %s | %s. |\n".formatted(String.join(" ", names), capitalised(why))));
     }
 
-    /// Commands that only `raft` namespaces serve behave as in Redis, so they are listed once, by [#appendReasons].
+    /// Appends the table of a group's supported commands. Commands that only `raft` namespaces support behave as in
+    /// Redis, so they are listed only once, by [#appendReasons].
     private static void appendServed(StringBuilder page, String group, List<CommandFacts> commands) {
         List<CommandFacts> served = commands.stream()
                 .filter(facts -> facts.state() == CommandState.SERVED)

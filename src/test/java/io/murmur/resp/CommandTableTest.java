@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/// The command table is complete, has no duplicates, and matches the documentation page.
+/// Tests that the command table is complete, has no duplicates, and matches the documentation page.
 class CommandTableTest {
 
     private static final Path DOCUMENT = Path.of("src/docs/commands.md");

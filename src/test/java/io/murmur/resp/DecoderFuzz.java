@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// Called by `load-tests/run fuzz decoder` with random bytes. However the bytes are split, the decoder must return
-/// the same requests, and it must never hold more of a request than the limits allow.
+/// The fuzz target that `load-tests/run fuzz decoder` calls with random bytes. The decoder must return the same
+/// requests no matter how the bytes are split. It must never hold more of a request than the limits allow.
 public final class DecoderFuzz {
 
     private static final RequestLimits LIMITS = new RequestLimits(4096, 1024, 32, 256);

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/// Patterns match as in Redis, and no pattern takes exponential time.
+/// Tests that patterns match as in Redis, and that no pattern takes exponential time.
 class GlobPatternTest {
 
     @Test

@@ -12,7 +12,7 @@ final class MatchLimitTest {
     void endsOnlyAnExpensiveMatch() {
         byte[] name = "a".repeat(4_096).getBytes(US_ASCII);
         MatchLimit limit = new MatchLimit();
-        // Leaves room for a million steps.
+        // Use up the budget except for a million steps.
         limit.accept(499_000_000);
         assertTrue(new GlobPattern("*[ab]".getBytes(US_ASCII)).matches(name, limit));
         GlobPattern expensive = new GlobPattern(("*[" + "b".repeat(1_000) + "]").getBytes(US_ASCII));

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// The expected bytes of every kind of reply, in both versions of the protocol.
+/// Tests the encoded bytes of every kind of reply, in both versions of the protocol.
 class ReplyEncoderTest {
 
     @Test

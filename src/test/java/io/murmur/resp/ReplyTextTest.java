@@ -15,7 +15,7 @@ final class ReplyTextTest {
     @Test
     void keepsAnyBytes() {
         Random random = new Random(1);
-        // Beginnings and continuations of UTF-8, among them those of U+FFFD, of surrogates and of U+1F480.
+        // UTF-8 lead bytes and continuation bytes, including the bytes of U+FFFD, of surrogates and of U+1F480.
         byte[] alphabet = HexFormat.of().parseHex("003f61809fa092b2bdbfc0c3edeff0f4ff");
         for (int round = 0; round < 20_000; round++) {
             byte[] bytes = new byte[random.nextInt(8)];

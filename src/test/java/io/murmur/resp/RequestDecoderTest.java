@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// Requests that arrive in pieces, requests that are too large, and bytes that are no requests.
+/// Tests the decoding of requests that arrive in pieces, of requests that are too large, and of malformed input.
 class RequestDecoderTest {
 
     private static final RequestLimits LIMITS = new RequestLimits(4096, 1024, 32, 256);

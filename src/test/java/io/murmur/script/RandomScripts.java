@@ -6,10 +6,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Scripts that give random input, valid and damaged, to the parsers and formatters of the libraries, and random
-/// expressions to the compiler.
+/// Generates random scripts. The scripts pass valid and damaged input to the parsers and formatters of the Lua
+/// libraries, and random expressions to the compiler.
 final class RandomScripts {
-    /// Shows any value as text that does not depend on the order of a table.
+    /// A Lua function that converts any value to text that does not depend on the order of a table.
     private static final String SHOW = """
         local function show(v)
           if type(v) == 'number' then return string.format('%.17g', v) end

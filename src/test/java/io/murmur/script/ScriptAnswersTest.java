@@ -22,9 +22,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the same scripts here and in a real Redis, and compares the answers byte for byte, errors included.
+/// Runs the same scripts in Murmur and in a real Redis, and compares the replies byte for byte, including errors.
 ///
-/// `-Dmurmur.scripts=100000` runs more random ones, `-Dmurmur.seed=7` others.
+/// Use `-Dmurmur.scripts=100000` to run more random scripts, and `-Dmurmur.seed=7` to run different ones.
 final class ScriptAnswersTest {
     private static final int DIFFERENCES_SHOWN = 25;
 
@@ -56,7 +56,7 @@ final class ScriptAnswersTest {
         }
     }
 
-    /// The sign of NaN depends on the processor, and with it the length of a string.
+    /// Removes the sign of NaN and the string lengths from a reply that contains NaN. Both depend on the processor.
     private static String withoutSignOfNan(String reply) {
         return reply.contains("nan") ? reply.replace("-nan", "nan").replaceAll("\\$\\d+", "\\$") : reply;
     }

@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// What cannot be compared with Redis: stored sources, users, and exceptions from below.
+/// Tests the behaviour that cannot be compared with Redis: stored scripts, users, and exceptions from the storage
+/// layer.
 final class ScriptCommandsTest {
     private final ScriptedKeys keys = new ScriptedKeys();
 

@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Scripts that would take all time, memory or stack are aborted, and none throws anything else.
+/// Tests that scripts are aborted before they exhaust time, memory or stack, and that no other exception is thrown.
 @Execution(ExecutionMode.CONCURRENT)
 final class ScriptLimitsTest {
-    /// Each never ends, or not within the budget.
+    /// Scripts that never end, or do not end within the budget.
     static final List<String> EXCESSIVE = """
         while true do end
         local function f() return f() end f()
@@ -206,7 +206,7 @@ final class ScriptLimitsTest {
             try {
                 assertEquals("1", keys.ask("EVAL", script, "0", Integer.toString(seed)), "seed " + seed);
             } catch (Aborted _) {
-                // Some arguments ask for too much.
+                // Some arguments make the script exceed a limit.
             }
         }
     }

@@ -20,10 +20,10 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.TreeMap;
 
-/// An engine with scripts over keys in memory.
+/// An engine that supports scripts and keeps its keys in memory.
 final class ScriptedKeys {
     private static final CommandTable TABLE = CommandTables.ALL;
-    /// Fewer steps than by default, so that endless scripts end soon.
+    /// Limits with fewer steps than the default, so that endless scripts are aborted quickly.
     static final WorkLimits LIMITS = new WorkLimits(30_000, 20_000_000, 64 << 20);
 
     final Engine engine;
@@ -43,7 +43,7 @@ final class ScriptedKeys {
         return ask("EVAL", script, "0");
     }
 
-    /// Runs a command, keeps its changes, and shows its answer as [ReplyReader] does.
+    /// Runs a command, stores its changes, and returns its reply in the format of [ReplyReader].
     String ask(String... words) {
         byte[] bytes = askExactly(words).getBytes(StandardCharsets.ISO_8859_1);
         try {
@@ -53,7 +53,7 @@ final class ScriptedKeys {
         }
     }
 
-    /// The same, with the answer as [ExactClient] shows it.
+    /// Runs a command, stores its changes, and returns its reply in the format of [ExactClient].
     String askExactly(String... words) {
         Workspace keys = new Workspace(new SortedKeys(stored), wallMillis);
         Reply reply = engine.run(Request.of(words), keys, client);

@@ -18,7 +18,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// The registers of a HyperLogLog: their estimates, their union and their bytes.
+/// Tests the estimates, the union and the encoding of HyperLogLog registers.
 class HyperLogLogTest {
 
     private static final int SEEDS = 60;
@@ -66,7 +66,7 @@ class HyperLogLogTest {
         assertEquals(0xfc089b66b14af040L, MurmurHash64.hash("A".getBytes(StandardCharsets.UTF_8), 0xadc83b19L));
     }
 
-    /// The registers that Redis stores after `PFADD k a b c`, and after `PFADD k 1`.
+    /// The expected bytes are the registers that Redis stores after `PFADD k a b c`, and after `PFADD k 1`.
     @Test
     void computesTheSameRegistersAsRedis() {
         assertEquals(

@@ -2,7 +2,7 @@ package io.murmur.encoding.rdb;
 
 import java.nio.ByteBuffer;
 
-/// Gives a payload that a test has changed the right checksum.
+/// Recomputes the checksum of a payload that a test has changed.
 public final class Checksums {
     private Checksums() {}
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Reads the output of the Redis command DUMP, and refuses malformed bytes.
+/// Tests that the output of the Redis command `DUMP` is read correctly, and that malformed bytes are rejected.
 final class DumpTest {
 
     private static final String FIXTURES = "/redis/dumps.csv";
@@ -34,7 +34,7 @@ final class DumpTest {
         return HexFormat.of().parseHex(hex);
     }
 
-    /// A text as it is, a collection as `type{name=held ...}`.
+    /// Returns a string value unchanged, and a collection as `type{name=value ...}`.
     private static String textOf(Content content) {
         return switch (content) {
             case Content.Text(var value) -> new String(value.bytes(), StandardCharsets.ISO_8859_1);
@@ -54,7 +54,8 @@ final class DumpTest {
         };
     }
 
-    /// The file has a row for each encoding of each type: the version that wrote it, the content, the bytes.
+    /// The file has a row for each encoding of each type. A row has the Redis version that wrote the dump, the
+    /// content and the bytes.
     @ParameterizedTest(name = "{0}")
     @CsvFileSource(resources = FIXTURES, delimiter = '|', quoteCharacter = '\'', maxCharsPerColumn = 8_192)
     void readsDumpsWrittenByRedis(String form, String held, String dump) {
@@ -184,8 +185,8 @@ final class DumpTest {
         assertTrue(read > ROUNDS / 20 && read < ROUNDS, "some are read, some are not: " + read);
     }
 
-    /// Small dumps that claim to unpack to 4 GiB, that do unpack to 64 KiB, or whose elements take almost no
-    /// bytes.
+    /// These small dumps claim to decompress to 4 GiB, really decompress to 64 KiB, or have elements that take
+    /// almost no bytes.
     @ParameterizedTest
     @CsvSource({
         "00c30480ffffffff00000000, the value is larger than",

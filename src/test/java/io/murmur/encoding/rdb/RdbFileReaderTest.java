@@ -84,7 +84,7 @@ final class RdbFileReaderTest {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /// A file without a checksum.
+    /// Returns a file without a checksum.
     private static byte[] file(String header, BytesWriter body) {
         return new BytesWriter(64)
                 .raw(bytes(header))
@@ -118,7 +118,7 @@ final class RdbFileReaderTest {
         assertEquals(new RdbEntry.Foreign("far (database 16)", "a database above 15"), entries.get(1));
         assertEquals(new Content.Items(List.of(A, A)), contentOf(entries.get(2)));
 
-        // The id has nine letters of six bits. A number and a string follow it.
+        // The module id has nine letters of six bits each. A number and a string follow it.
         BytesWriter module = entry(RdbType.MODULE).u8(0x81).i64(1L << 58).raw(new byte[] {2, 9, 5, 1, 'x', 0});
         assertEquals(
                 List.of(new RdbEntry.Foreign("k", "a value of the module type BAAAAAAAA")),
@@ -157,7 +157,7 @@ final class RdbFileReaderTest {
         assertThrows(MalformedBytes.class, () -> contentOf(streamStating(0, 1)));
     }
 
-    /// A stream of one entry.
+    /// Returns a stream that has one entry but declares the given counts.
     private static RdbEntry streamStating(int entriesOfNode, int length) {
         ListpackWriter node = new ListpackWriter()
                 .number(entriesOfNode)
@@ -271,7 +271,7 @@ final class RdbFileReaderTest {
         }
     }
 
-    /// Without a checksum, damage reaches the readers of values too.
+    /// Without a checksum, the damaged bytes also reach the parsers of values.
     @Test
     void endsWithEntriesOrAnErrorWhateverTheBytes() {
         byte[] good = fileOf(KEYS);

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A data directory that was protected is not opened without protection by accident.
+/// Tests that a data directory that was protected cannot accidentally be opened without protection.
 final class LostProtectionTest {
 
     private static final String PASSWORD = "access.users.default.password = sesame";
@@ -44,7 +44,7 @@ final class LostProtectionTest {
         return NodeSettings.read(config);
     }
 
-    /// Checks as before a start on a network, and remembers as a start does.
+    /// Runs the check that precedes a start on a network, and records the protection as a start does.
     private void start(String more) throws BadSettings, IOException {
         NodeSettings settings = settings(more);
         LostProtectionCheck.require(settings, false);
@@ -79,7 +79,7 @@ final class LostProtectionTest {
         LostProtectionCheck.require(settings(""), true);
     }
 
-    /// Follows the advice as it is printed.
+    /// Follows the advice exactly as it is printed.
     @ParameterizedTest
     @ValueSource(strings = {PASSWORD, TLS, PASSWORD + ", " + TLS})
     void opensOnPurposeWithTheSettingsThatItNames(String before) throws Exception {
@@ -90,7 +90,7 @@ final class LostProtectionTest {
         start("");
     }
 
-    /// As a running cluster goes back to unencrypted connections, node by node.
+    /// These are the steps by which a running cluster returns to unencrypted connections, node by node.
     @Test
     void givesUpEncryptionInSteps() throws Exception {
         start("tls { certificate = c, key = k, authorities = a, nodes = required }");
@@ -112,7 +112,7 @@ final class LostProtectionTest {
                 .encoded();
         new DurableFile(folder.resolve("users"))
                 .write(new BytesWriter(100).u8(1).raw(table).toByteArray());
-        // A user without rules or password would hold instead of the one that commands have closed.
+        // A configured user without rules or password would override the user that ACL commands have protected.
         String hiding = "access.users.default.connections-max = 5";
         if (isClosed) {
             refusal(hiding);

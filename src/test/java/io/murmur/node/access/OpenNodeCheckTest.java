@@ -20,10 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Which nodes start. No test binds an address or looks up a name.
+/// Tests which configurations [OpenNodeCheck] allows to start. No test binds an address or looks up a name.
 final class OpenNodeCheckTest {
 
-    /// Knows literal addresses only.
+    /// A network that resolves only literal addresses.
     private static final Network NETWORK = new Network() {
         @Override
         public List<InetAddress> addressesOf(String host) {

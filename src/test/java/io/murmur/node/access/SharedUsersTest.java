@@ -19,7 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Users of three nodes in one process: each has its own file, and frames go from one to the other.
+/// Tests the replication of users between three nodes in one process. Each node has its own file, and the nodes
+/// exchange frames.
 final class SharedUsersTest {
 
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
@@ -105,7 +106,7 @@ final class SharedUsersTest {
         assertNull(nodes.users(0).find("alice"));
     }
 
-    /// Its changes would be lost with it, if it is the copy of a node that runs.
+    /// If the node is a copy of a running node, its changes would be lost with it.
     @Test
     void refusesChangesUntilAnotherNodeHasConfirmedIt() throws Exception {
         nodes.isConfirmed.set(false);

@@ -37,7 +37,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/// The users of three nodes, with everything between `Users` and the disk, and no sockets.
+/// Runs the user management of three nodes, with all components between `Users` and the disk. There are no sockets.
 final class ThreeUserNodes {
 
     private static final Duration EVERY = Duration.ofMillis(50);
@@ -55,7 +55,7 @@ final class ThreeUserNodes {
     private final Path folder;
     private final CommonFeatures features;
     private final Map<Integer, Running> running = new TreeMap<>();
-    /// Whether nodes know that nobody else runs under their name.
+    /// Whether the nodes have confirmed that no other node runs under their name.
     final AtomicBoolean isConfirmed = new AtomicBoolean(true);
 
     ThreeUserNodes(Path folder, CommonFeatures features) throws IOException {
@@ -71,7 +71,7 @@ final class ThreeUserNodes {
         return Objects.requireNonNull(running.get(node)).users().users();
     }
 
-    /// Starts a node. When this returns, it would let clients in.
+    /// Starts a node. When this method returns, the node is ready to accept clients.
     void start(int node) throws IOException, InterruptedException {
         Peer self = PEERS.get(node);
         SharedUsers users = new SharedUsers(new DurableFile(file(node)), List.of(), self.node());

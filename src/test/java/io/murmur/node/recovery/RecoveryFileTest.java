@@ -26,7 +26,7 @@ class RecoveryFileTest {
     @TempDir
     private Path folder;
 
-    /// Goes the way out that the refusal names.
+    /// Follows the advice in the error message.
     @Test
     void aDamagedFileIsReplacedByThatOfAnotherNode() throws IOException {
         DataDirectories dataDirectories = new DataDirectories();

@@ -12,8 +12,8 @@ import io.murmur.node.configuration.BadSettings;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// A member of a formed cluster uses the settings that were agreed at bootstrap, and says which of its own are
-/// not in force.
+/// Tests that a member of a formed cluster uses the settings that were agreed at bootstrap, and reports which of its
+/// own settings have no effect.
 class AgreedSettingsTest {
 
     private static final String AGREED = """

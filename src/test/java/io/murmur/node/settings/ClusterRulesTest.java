@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-/// Changes of the number of replicas and of namespaces.
+/// Tests changes to the number of replicas and to namespaces.
 final class ClusterRulesTest {
 
     private final ClusterTerms terms;
@@ -44,7 +44,7 @@ final class ClusterRulesTest {
         rules = new Rules(terms.replicas(), terms.settings());
     }
 
-    /// The namespaces by which nodes serve while a plan leads from some rules to others.
+    /// Returns the namespaces that nodes use while a plan changes the rules from `before` to `after`.
     private Namespaces inForce(Rules before, Rules after) throws BadSettings {
         FormedCluster first = FormedCluster.first(
                 new ClusterId(0, 1),
@@ -65,7 +65,7 @@ final class ClusterRulesTest {
                 new Planning(List.of(), plan, "")));
     }
 
-    /// Each namespace with W and R.
+    /// Returns each namespace with its W and R, as text.
     private String quorums(Rules before, Rules after) throws BadSettings {
         return inForce(before, after).all().stream()
                 .map(one -> one.name() + " " + one.writeQuorum() + "/" + one.readQuorum())
@@ -111,7 +111,7 @@ final class ClusterRulesTest {
         assertEquals(quorums(five), quorums(five, rules));
     }
 
-    /// The partitions of `raft` namespaces are numbered by this order.
+    /// The partitions of `raft` namespaces are numbered in this order.
     @Test
     void putsANewNamespaceBehindTheOthersWhateverItsName() throws BadSettings {
         Rules added = with("accounts", "protocol=raft");
@@ -162,7 +162,7 @@ final class ClusterRulesTest {
                 .collect(Collectors.joining(" "));
     }
 
-    /// Logs and rows on disk are found by these numbers.
+    /// These group numbers identify the logs and rows on disk.
     @Test
     void keepsTheRaftGroupsOfOtherNamespacesAndNeverUsesOnesAgain() throws BadSettings {
         Rules led = with("default", "protocol=raft");

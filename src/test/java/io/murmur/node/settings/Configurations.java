@@ -7,7 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import io.murmur.node.configuration.BadSettings;
 import java.util.List;
 
-/// Configurations of a cluster of three, with changes.
+/// Creates variants of a valid configuration for a cluster of three nodes.
 final class Configurations {
 
     private static final String GOOD = """
@@ -28,7 +28,7 @@ final class Configurations {
         return NodeSettings.read(with(change));
     }
 
-    /// Returns the problems that a configuration is refused with.
+    /// Returns the problems that are reported for the configuration with `change`.
     static List<String> problemsOf(String change) {
         return assertThrows(BadSettings.class, () -> read(change)).problems();
     }

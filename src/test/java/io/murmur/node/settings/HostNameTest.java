@@ -36,7 +36,7 @@ final class HostNameTest {
         assertTrue(flaw.contains("underscore"), flaw);
     }
 
-    /// No other node connects to a single node, so only the rule of remoting itself counts.
+    /// No other node connects to a single node, so only the rules of Pekko remoting apply.
     @Test
     void singleNodeMayHaveAnyNameRemotingAccepts() {
         assertNull(HostName.flaw("my_db.example.org", true));

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What happens when a variable such as `${?NAME}` is not set at a later start.
+/// Tests what happens when a variable such as `${?NAME}` is not set at a later start.
 final class MissingVariablesTest {
 
     private static final String SINCE = ", since the variable X is not set or empty";
@@ -35,7 +35,7 @@ final class MissingVariablesTest {
         return assertThrows(BadSettings.class, () -> load(more, Map.of())).problems();
     }
 
-    /// Else everybody could do everything, or the node would begin anew in another folder.
+    /// Otherwise every client would have all permissions, or the node would start empty in another directory.
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -62,7 +62,7 @@ final class MissingVariablesTest {
         assertTrue(found.getFirst().contains(SINCE), found::toString);
     }
 
-    /// Users change over from one password to the next with such lists.
+    /// Operators use such lists to rotate passwords.
     @Test
     void warnsOfPasswordThatIsMissingBesideAnother() throws Exception {
         String users = "murmur.access.users.default.passwords = [one, ${?X}]";

@@ -14,12 +14,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Every kind of mistake is refused with its key, its value and what is allowed.
+/// Tests that every kind of configuration mistake is rejected with a message that gives the key, the value and the
+/// allowed values.
 final class MistakesTest {
 
     /// A configuration with one mistake.
     ///
-    /// @param says parts of the only problem that must be reported
+    /// @param says the phrases that the one reported problem must contain
     record Mistake(String change, List<String> says) {
 
         static Mistake of(String change, String... says) {

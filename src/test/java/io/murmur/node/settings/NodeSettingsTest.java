@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// How valid configurations are read.
+/// Tests how valid configurations are read.
 final class NodeSettingsTest {
 
     @Test
@@ -176,7 +176,7 @@ final class NodeSettingsTest {
         }
     }
 
-    /// What is written for one namespace, or for all, comes before what the protocol suggests.
+    /// An explicit quorum, whether for one namespace or for all, takes precedence over the default of the protocol.
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -234,7 +234,7 @@ final class NodeSettingsTest {
         assertTrue(problems.contains("on"), problems);
     }
 
-    /// Otherwise data directories that were formed before there was a choice of protocol would be refused.
+    /// Otherwise a node would reject data directories that were formed before the protocol became configurable.
     @Test
     void termsOmitDefaultProtocol() throws Exception {
         assertEquals(canonical(""), canonical("murmur.namespaces.default.protocol = active"));

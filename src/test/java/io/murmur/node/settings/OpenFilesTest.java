@@ -6,12 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// How the limit on open files is divided between clients, tables and connections to other nodes.
+/// Tests how the limit on open files is divided between clients, tables and connections to other nodes.
 class OpenFilesTest {
 
     private static final int REDIS = 10_000;
     private static final int HTTP = 256;
-    /// What one of three nodes has open besides clients, tables, connections and jars: measured, with a margin.
+    /// The number of files that one of three nodes has open besides clients, tables, connections and jars. The
+    /// value was measured and includes a margin.
     private static final int IDLE = 40;
 
     @Test

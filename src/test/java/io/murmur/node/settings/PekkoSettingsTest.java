@@ -15,7 +15,7 @@ import org.apache.pekko.serialization.SerializationExtension;
 import org.apache.pekko.testkit.javadsl.TestKit;
 import org.junit.jupiter.api.Test;
 
-/// The configuration of the actor system, and that an actor system starts with it.
+/// Tests the configuration of the actor system, and that an actor system starts with it.
 final class PekkoSettingsTest {
 
     @Test

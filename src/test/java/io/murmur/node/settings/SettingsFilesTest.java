@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Configuration from files, includes and environment variables. Also checks the configurations of Kubernetes,
-/// of the load tests and in `config`.
+/// Tests configuration from files, includes and environment variables. Also checks the configurations for Kubernetes,
+/// for the load tests, and in the directory `config`.
 final class SettingsFilesTest {
 
     private static final int NODES = 3;
@@ -60,7 +60,7 @@ final class SettingsFilesTest {
         assertEquals(1, settings.access().users().size());
     }
 
-    /// The files of the base, and the one of the secret, in the folder of this test.
+    /// Puts the files of the Kubernetes base and the file of the secret into this test's directory.
     private Path kubernetes() throws IOException {
         for (String name : List.of("murmur.conf", "memory.conf", "security.conf")) {
             String text = Files.readString(Path.of("k8s/base", name));
@@ -276,7 +276,7 @@ final class SettingsFilesTest {
         assertEquals(7, NodeSettings.load(file, Map.of()).lanes());
     }
 
-    /// To the library a carriage return is a space, and the comment would go on to the end of the file.
+    /// The HOCON library treats a carriage return as a space, so the comment would extend to the end of the file.
     @Test
     void readsLinesThatEndInCarriageReturnAlone() throws Exception {
         write("shared.conf", "# lanes\rmurmur.storage.lanes = 7\r");

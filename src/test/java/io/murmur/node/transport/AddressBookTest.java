@@ -19,7 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// A cluster has grown from n1 to three nodes in production, and a data directory of n1 starts with some configuration.
+/// Tests which addresses n1 contacts. A production cluster has grown from n1 to three nodes, and each test starts a
+/// data directory of n1 with a different configuration.
 final class AddressBookTest {
 
     private static final NodeId N2 = new NodeId(2);
@@ -40,7 +41,7 @@ final class AddressBookTest {
         return formed;
     }
 
-    /// The book of n1, which is the first of `nodes`.
+    /// Returns the address book of n1, which is the first of `nodes`.
     private static AddressBook started(FormedCluster formed, String... nodes) {
         List<NodeAddress> addresses = Stream.of(nodes)
                 .map(text -> Objects.requireNonNull(NodeAddress.parse(text)))

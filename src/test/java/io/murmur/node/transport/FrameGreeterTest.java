@@ -43,18 +43,19 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// How frames are sent to a node that does not read its connection.
+/// Tests how frames are sent to a node that does not read its connection.
 final class FrameGreeterTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String HOST = "127.0.0.1";
     private static final Frame LARGE = Frame.ofOwned(new byte[1 << 20]);
-    /// More large frames than a link and the kernel can hold together.
+    /// A number of large frames that exceeds the buffers of a link and of the kernel together.
     private static final int MORE_THAN_FIT = 100;
     private static final Frame SMALL = Frame.ofOwned(new byte[100]);
 
     private final ActorTestKit kit = ActorTestKit.create();
-    /// This system has no remoting, so frames that would go through it arrive here.
+    /// Receives the frames that would be sent through Pekko remoting. This actor system has no remoting, so those
+    /// frames become dead letters.
     private final TestProbe<DeadLetter> remoting = kit.createDeadLetterProbe();
 
     @AfterEach
@@ -62,7 +63,7 @@ final class FrameGreeterTest {
         kit.shutdownTestKit();
     }
 
-    /// Remoting would deliver it only if the other node reached this one by its name.
+    /// Pekko remoting would deliver the heartbeat only if the other node could reach this node by its name.
     @Test
     void sendsHeartbeatsToTheCommonPortOfLinks() throws Exception {
         LocalIdentity localIdentity = new LocalIdentity(new Peer(new NodeId(1), 1, 1), NodeClock.SYSTEM);
@@ -84,7 +85,7 @@ final class FrameGreeterTest {
         }
     }
 
-    /// Level 3 is that of release `b0c0f80f`, and a new cluster has 0.
+    /// Release `b0c0f80f` has feature level 3, and a new cluster has level 0.
     @ParameterizedTest
     @CsvSource({"3, false, false", "3, true, true", "0, false, true", "6, false, true"})
     void keepsThePortOfAPossibleCopyFromEarlierReleases(
@@ -160,7 +161,7 @@ final class FrameGreeterTest {
                 mailbox.accept(LARGE);
             }
             assertTrue(statistics.framesCrowdedOut() > 0);
-            // The kernel may still have room for some small frames.
+            // The kernel's buffer may still have space for some small frames.
             remoting.awaitAssert(PATIENCE, () -> {
                 mailbox.accept(SMALL);
                 assertEquals(SMALL, remoting.receiveMessage().message());

@@ -22,7 +22,9 @@ final class NetworkCheckTest {
 
     private static final String DB1 = "db1";
 
-    /// @param ownName what db1 resolves to on db1 itself, which is 127.0.1.1 on Debian
+    /// The network as db1 sees it.
+    ///
+    /// @param ownName the address that the name db1 resolves to on db1 itself. On Debian this is 127.0.1.1.
     private record Machine(String ownName) implements Network {
 
         @Override
@@ -96,12 +98,12 @@ final class NetworkCheckTest {
                 "10.0.0.1  | 'n1=db1:7355','n2=db2:7355'             | node.bind = 0.0.0.0",
                 "127.0.1.1 | 'n1=db1:7355','n2=db2:7355'             | node.bind = 0.0.0.0",
                 "127.0.1.1 | 'n1=db1:7355','n2=db2:7355'             | node.bind = 10.0.0.1",
-                // Set on purpose: a tunnel or a proxy may be in between.
+                // The address is set explicitly, so a tunnel or a proxy may be in between.
                 "10.0.0.1  | 'n1=db1:7355','n2=db2:7355'             | node.bind = 127.0.0.1",
-                // The name does not resolve yet, like that of a pod before it starts.
+                // The name does not resolve yet, like the name of a pod before the pod starts.
                 "murmur-0  | 'n1=db1:7355','n2=murmur-1:7355'        | node.bind = 0.0.0.0",
                 "10.0.0.1  | 'n1=127.0.0.1:7355','n2=127.0.0.1:7356' | log.level = info",
-                // No other node connects to it.
+                // No other node connects to this node.
                 "10.0.0.1  | 'n1=db1:7355'                           | log.level = info",
             },
             quoteCharacter = '`')

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/// Clusters of three nodes whose connections are encrypted, or are being switched to that.
+/// Tests clusters of three nodes whose connections are encrypted, or are being switched to encryption.
 final class NodeTlsPathTest {
 
     private static final String HOST = "127.0.0.1";
@@ -130,7 +130,7 @@ final class NodeTlsPathTest {
         }
     }
 
-    /// Tries again while nodes lose sight of each other, as on a busy machine.
+    /// Writes a value. Retries while nodes are temporarily unreachable, which can happen on a busy machine.
     private void write(int index, String value) throws Exception {
         await("a write is acknowledged", () -> ask(index, "SET", "key", value).equals("OK"));
     }
@@ -186,7 +186,8 @@ final class NodeTlsPathTest {
                         .anyMatch(member -> member.name().equals("n2") && !member.reachable()));
     }
 
-    /// A rolling restart must stop at the first such node, or the second one takes the cluster down.
+    /// A rolling restart must stop at the first node with such a certificate. A second such node would take the
+    /// cluster down.
     @Test
     void staysUnreadyWithACertificateThatOthersRefuse() throws Exception {
         startAll("required", "required", "required");

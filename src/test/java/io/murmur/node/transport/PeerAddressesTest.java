@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 final class PeerAddressesTest {
 
-    /// db1 and db1.example.org are one machine; every other name is another machine.
+    /// A network in which db1 and db1.example.org are the same machine. Every other name is a different machine.
     private static final Network NETWORK = new Network() {
         @Override
         public List<InetAddress> addressesOf(String host) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Two processes of one node announce their ports, over real sockets.
+/// Tests which link is used when two processes of the same node announce their ports. The tests use real sockets.
 final class PeerLinksTest {
 
     private static final String HOST = "127.0.0.1";

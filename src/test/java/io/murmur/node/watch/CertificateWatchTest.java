@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/// What a node says of its certificates, and when it starts with them.
+/// Tests what a node logs about its certificates, and with which certificates it starts.
 final class CertificateWatchTest {
 
     private static final Logger LOG = (Logger) LoggerFactory.getLogger(CertificateWatch.class);
@@ -50,7 +50,7 @@ final class CertificateWatchTest {
         LOG.detachAppender(log);
     }
 
-    /// Looks at the files and returns what was logged.
+    /// Checks the certificate files and returns the log output.
     private String look(CertificateWatch watch, Instant now) {
         log.list.clear();
         watch.look(now);
@@ -97,7 +97,7 @@ final class CertificateWatchTest {
         CertificateWatch.requireForStart(settings(authority.issue("n1", "10.0.0.1")), true);
     }
 
-    /// It takes a renewed certificate as soon as there is one.
+    /// The node loads a renewed certificate as soon as one is available.
     @Test
     void startsNodesThatHaveDataWithAnExpiredCertificate() throws Exception {
         CertificateWatch.requireForStart(settings(authority.expired("old", "10.0.0.1")), false);

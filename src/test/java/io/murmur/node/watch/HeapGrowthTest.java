@@ -10,14 +10,14 @@ import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
-/// Runs in a process of its own, since the growth of the heap depends on the collector and its options.
+/// Tests the growth of the heap in a separate process, because the growth depends on the collector and its options.
 class HeapGrowthTest {
 
     private static final int ARRAYS_MAX = 200;
     private static final long PAUSE_NANOS = 5_000_000;
 
-    /// Creates garbage that is too large for the young generation, until the old generation is collected for
-    /// the first time. Prints how large the heap has become by then, in MiB.
+    /// Creates garbage that is too large for the young generation, until the old generation is collected for the
+    /// first time. Then prints the size of the heap in MiB.
     static final class Program {
 
         private Program() {}

@@ -13,7 +13,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// A node learns that one of its actors or its actor system has terminated.
+/// Tests that a node is notified when one of its actors or its actor system terminates.
 class NodeGuardianTest {
 
     private static final long SECONDS_MAX = 30;
@@ -37,7 +37,7 @@ class NodeGuardianTest {
 
     @Test
     void reportsEndOfActorSystem() throws Exception {
-        // The root actor may not have started before it has started another one.
+        // Start a child actor first, to be sure that the root actor is running.
         NodeGuardian.start(system, Behaviors.empty(), "idle", Props.empty());
         system.classicSystem().terminate();
         assertTrue(told().contains("its actor system has terminated"));

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/// How long a recovered node waits for other members before it reports that it is ready.
+/// Tests how long a recovered node waits for other members before it reports that it is ready.
 class ReadinessGateTest {
 
     private static final ReadinessGate USUAL = new ReadinessGate(1_500, 250);

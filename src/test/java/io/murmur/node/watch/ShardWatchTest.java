@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// The watch on a real thread.
+/// Tests [ShardWatch] on a real thread.
 final class ShardWatchTest implements ShardWatch.Bypass {
 
     private final ExecutorService loop = Executors.newSingleThreadExecutor();

@@ -104,7 +104,7 @@ public final class Browser implements AutoCloseable {
         post("/url", Map.of("url", url));
     }
 
-    /// The value of a JavaScript expression in the page. It fails if the page has opened a dialog.
+    /// Returns the value of a JavaScript expression in the page. Fails if the page has opened a dialog.
     public JsonNode evaluate(String expression) throws IOException, InterruptedException {
         return post("/execute/sync", Map.of("script", "return " + expression, "args", List.of()));
     }
@@ -118,8 +118,8 @@ public final class Browser implements AutoCloseable {
         }
     }
 
-    /// Clicks the element that a CSS selector finds, as soon as it exists. It sends an event, so it also works in
-    /// SVG.
+    /// Clicks the element that matches a CSS selector, as soon as the element exists. The click is sent as an
+    /// event, so it also works on SVG elements.
     public void click(String selector) throws IOException, InterruptedException {
         assertTrue(
                 post("/execute/async", Map.of("script", CLICK, "args", List.of(selector)))
@@ -127,7 +127,7 @@ public final class Browser implements AutoCloseable {
                 () -> "no element for " + selector);
     }
 
-    /// The exceptions and policy violations since the last call. Failed requests do not count.
+    /// Returns the exceptions and policy violations since the last call. Failed requests are not included.
     public List<String> errors() throws IOException, InterruptedException {
         List<String> errors = new ArrayList<>();
         for (JsonNode entry : post("/se/log", Map.of("type", "browser"))) {

@@ -13,7 +13,7 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Pages of other sites cannot use a node, but programs can under any name.
+/// Tests that web pages of other sites cannot use a node, while programs can use it under any host name.
 final class BrowserGuardTest {
 
     private static final String BROWSER = "User-Agent: Mozilla/5.0 (X11; Linux x86_64) Gecko/20100101 Firefox/140.0";

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/// The dashboard in a real browser, on a node whose state the test sets.
+/// Tests the dashboard in a real browser, against a node whose state the test sets.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class DashboardTest {
 

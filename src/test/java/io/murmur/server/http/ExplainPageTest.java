@@ -198,8 +198,8 @@ final class ExplainPageTest {
         return new Dot(dot.actor(), dot.counter() + 1);
     }
 
-    /// The key is a hash now. Set up are a field that two nodes have written, an expired field, a field with a
-    /// counter, and a plain value and a set member that were written before the key became a hash.
+    /// The key is a hash. It has a field that two nodes have written, an expired field and a field with a counter.
+    /// It also has a plain value and a set member that were written before the key became a hash.
     @Test
     void explainsEachElementOfHash() throws Exception {
         Dot laterOfA = after(OF_A);

@@ -81,7 +81,7 @@ public final class FakeNodeView implements NodeView {
 
     /// Creates the view of one of the three nodes.
     ///
-    /// @param self place in [#NAMES]
+    /// @param self the index of the node in [#NAMES]
     public FakeNodeView(int self) {
         this.self = self;
         for (int i = 0; i < NAMES.size(); i++) {
@@ -99,7 +99,7 @@ public final class FakeNodeView implements NodeView {
         return StatusReport.of(this, false);
     }
 
-    /// Sets how this node sees a member, which may be itself.
+    /// Sets how this node sees a member. The member may be this node itself.
     public void see(int node, boolean reachable, long forMillis, String pekko, String httpServer) {
         String name = NAMES.get(node);
         synchronized (members) {
@@ -119,24 +119,24 @@ public final class FakeNodeView implements NodeView {
         }
     }
 
-    /// Sets the latest report of a member, or of this node itself. The next [#see] shows it.
+    /// Sets the latest report of a member, or of this node itself. It takes effect with the next call of [#see].
     public void hear(int node, NodeStatus.Heard said) {
         heard.put(node, said);
     }
 
-    /// Marks a member as one whose data directory lost data. The next [#see] shows it.
+    /// Marks a member as having lost data from its data directory. This takes effect with the next call of [#see].
     public void loseData(int node) {
         lost.add(node);
     }
 
-    /// Takes a node out of the members, and leaves it in the partition map, as the commit of `plan replace` does.
+    /// Removes a node from the members but leaves it in the partition map, as the commit of `plan replace` does.
     public void declareLost(int node) {
         synchronized (members) {
             members.remove(NAMES.get(node));
         }
     }
 
-    /// Shows a member that is configured but has never been heard from.
+    /// Shows a member that is configured but has never contacted this node.
     public void seeNothingOf(int node) {
         String name = NAMES.get(node);
         synchronized (members) {
@@ -209,7 +209,7 @@ public final class FakeNodeView implements NodeView {
         return fetching == 0 ? null : new NodeStatus.Led(16, fetching, Map.of("orders", 1, "carts", 5), null);
     }
 
-    /// Makes this node lack rows of some partitions.
+    /// Sets the number of partitions whose rows this node still has to fetch.
     public void fetch(int partitions) {
         fetching = partitions;
     }
@@ -228,12 +228,12 @@ public final class FakeNodeView implements NodeView {
         broken = true;
     }
 
-    /// Sets the result of verifications. They fail if it is null.
+    /// Sets the result of verifications. If `report` is null, verifications fail.
     public void audit(@Nullable AuditReport report) {
         audited = report;
     }
 
-    /// A `raft` partition with one key that the last node lacks, if `differs`.
+    /// Returns the comparison of a `raft` partition. If `differs` is true, the last node lacks one key.
     public static LedPartition ledPartition(int home, boolean differs, ComparedReplicas.State ofLast) {
         TreeMap<NodeId, ComparedReplicas.Replica> replicas = new TreeMap<>();
         TreeMap<NodeId, HeldRow> held = new TreeMap<>();
@@ -253,14 +253,14 @@ public final class FakeNodeView implements NodeView {
                         true));
     }
 
-    /// The same in the `paxos` namespace `locks`.
+    /// Returns the same comparison as [#ledPartition], but for the `paxos` namespace `locks`.
     public static LedPartition paxosPartition(int home, boolean differs, ComparedReplicas.State ofLast) {
         return new LedPartition(LOCKS, home, ledPartition(home, differs, ofLast).found());
     }
 
-    /// What the first replicas say of a `paxos` key. The others are silent.
+    /// Returns the report for a `paxos` key. The first replicas reply, and the others do not.
     ///
-    /// @param versions 0 where the key does not exist
+    /// @param versions the version on each replica that replies, or 0 if the key does not exist there
     public static ShownKey paxosKey(Key key, int... versions) {
         TreeMap<NodeId, ComparedReplicas.Replica> replicas = new TreeMap<>();
         TreeMap<NodeId, HeldRow> held = new TreeMap<>();
@@ -275,7 +275,7 @@ public final class FakeNodeView implements NodeView {
         return new ShownKey(key, new GroupId(1), null, replicas, held, false);
     }
 
-    /// What replicas say of a key that the first node leads and the last one lacks.
+    /// Returns the report for a `raft` key. The first node is the leader, and the last node lacks the key.
     public static ShownKey ledKey(Key key, ComparedReplicas.State ofLast) {
         LedPartition partition = ledPartition(3, true, ofLast);
         return new ShownKey(
@@ -287,7 +287,7 @@ public final class FakeNodeView implements NodeView {
                 ofLast == ComparedReplicas.State.COMPARED);
     }
 
-    /// Sets what verifications say of `raft` partitions.
+    /// Sets the results that verifications report for `raft` partitions.
     public void compare(LedPartition... found) {
         led = List.of(found);
     }
@@ -300,7 +300,7 @@ public final class FakeNodeView implements NodeView {
                 : CompletableFuture.completedFuture(new Audited(report, ledSoFar(ticket), 1.5, 0.25));
     }
 
-    /// Comparisons of `raft` rows need so many requests with the same ticket from now on.
+    /// Sets how many requests with the same ticket a comparison of `raft` rows needs before it finishes.
     public void finishAfter(int count) {
         requestsNeeded = count;
     }
@@ -317,7 +317,7 @@ public final class FakeNodeView implements NodeView {
                         .toList();
     }
 
-    /// Sets what replicas report of every key.
+    /// Sets the report that the replicas return for every key.
     public void know(KeyReport report) {
         known = report;
     }
@@ -333,7 +333,8 @@ public final class FakeNodeView implements NodeView {
                 : CompletableFuture.completedFuture(new MergedKey(report));
     }
 
-    /// Sets what replicas report of every key of the namespaces `orders` and `locks`, which exist from now on.
+    /// Creates the namespaces `orders` and `locks`, and sets the report that the replicas return for every key in
+    /// them.
     public void know(ShownKey report) {
         shown = report;
         agreeOnEpoch(7);
@@ -427,7 +428,7 @@ public final class FakeNodeView implements NodeView {
         return databases;
     }
 
-    /// Sets what the node says of its databases; they are on at first.
+    /// Sets the status of the node's numbered databases. They are enabled by default.
     public void databases(NodeStatus.Databases now) {
         databases = now;
     }

@@ -9,23 +9,23 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/// Shows prepared plans, and remembers what it was asked to do.
+/// A [PlanService] that returns prepared plans and records the actions that it receives.
 public final class FakePlans implements PlanService {
 
     static final String CLUSTER = "c1u5";
 
-    /// Each action with its words.
+    /// The actions received so far, each with its arguments.
     public final List<String> orders = new CopyOnWriteArrayList<>();
 
     private final Deque<PlanDocument> plans = new ArrayDeque<>(List.of(ended("", false)));
     private volatile @Nullable RuntimeException failure;
 
-    /// A cluster of two nodes.
+    /// Returns a plan document for a cluster of two nodes.
     public static PlanDocument plan(PlanDocument.@Nullable Draft draft, PlanDocument.@Nullable Progress running) {
         return new PlanDocument(1, CLUSTER, 7, true, 2, nodes(), draft, running, "", false, List.of());
     }
 
-    /// The same with nothing planned.
+    /// Returns a plan document for a cluster of two nodes that has no draft and no running plan.
     public static PlanDocument ended(String outcome, boolean succeeded) {
         return new PlanDocument(1, CLUSTER, 7, true, 2, nodes(), null, null, outcome, succeeded, List.of());
     }
@@ -36,13 +36,13 @@ public final class FakePlans implements PlanService {
                 new PlanDocument.Node("b", "b:1", "", 50, "active", false, false, 16, 8));
     }
 
-    /// Each answer is the next of these, and the last one stays.
+    /// Sets the plans that later requests return, in order. The last plan is repeated.
     public synchronized void shows(PlanDocument... next) {
         plans.clear();
         plans.addAll(List.of(next));
     }
 
-    /// Lets all further orders fail.
+    /// Makes all further actions fail with `cause`.
     public void fails(RuntimeException cause) {
         failure = cause;
     }

@@ -14,7 +14,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Blocked transactions whose outcomes a test has chosen. It knows the names of the nodes of [FakeNodeView].
+/// A [TransactionService] with blocked transactions whose outcomes the test chooses. It uses the node names of
+/// [FakeNodeView].
 public final class FakeTransactions implements TransactionService {
 
     private final Map<Blocked, Resolution> open = new LinkedHashMap<>();

@@ -21,7 +21,7 @@ final class HealthReportTest {
 
     private final FakeNodeView view = new FakeNodeView(0);
 
-    /// All its namespaces need two of three replicas.
+    /// Configures the node so that all its namespaces need two of three replicas.
     private void useMajorities() {
         view.know(FakeNodeView.ledKey(Key.of("orders:7"), ComparedReplicas.State.COMPARED));
     }
@@ -119,7 +119,7 @@ final class HealthReportTest {
         assertTrue(health.advice().startsWith("Restart no node"), health.advice());
     }
 
-    /// The only partition has these replicas.
+    /// Sets up a cluster with one namespace and a single partition that has these replicas.
     private void place(Namespace namespace, PartitionMap.ReplicaSet replicas) {
         view.agreeOn(new PartitionMap(7, new Partitions(1), List.of(replicas)), new Namespaces(namespace, List.of()));
     }

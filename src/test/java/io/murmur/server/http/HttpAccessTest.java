@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Who may see which page, once the default user may not come in without a password.
+/// Tests which users may see which page when the default user needs a password.
 final class HttpAccessTest {
 
     private final HttpClient client = HttpClient.newHttpClient();
@@ -105,7 +105,7 @@ final class HttpAccessTest {
         }
     }
 
-    /// The administrator gets as far as the check of the cluster id.
+    /// The administrator passes the permission check, and the request then fails at the check of the cluster id.
     @ParameterizedTest
     @CsvSource({"reader:sesame, 403", "admin:sésame, 400"})
     void letsOnlyAdministratorsResolveTransactions(String login, int status) throws Exception {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The HTTP server with encrypted connections.
+/// Tests the HTTP server with encrypted connections.
 final class HttpsTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);

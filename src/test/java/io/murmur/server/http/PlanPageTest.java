@@ -18,7 +18,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.junit.jupiter.api.Test;
 
-/// Requests are handed to the page without a network, so that they can seem to come from another machine.
+/// Tests `/plan`. Requests are passed directly to the page, so that they can appear to come from another machine.
 final class PlanPageTest {
 
     private static final String ORDER = "/plan?cluster=" + FakePlans.CLUSTER + "&action=";
@@ -28,7 +28,7 @@ final class PlanPageTest {
     private final FakePlans plans = new FakePlans();
     private final PlanPage page = new PlanPage(() -> plans);
 
-    /// The status and the body.
+    /// Returns the status code and the body of the response.
     private static String answer(PlanPage page, HttpRequest request) {
         HttpResponse response = page.answer(request).toCompletableFuture().join();
         return response.status().intValue() + " "

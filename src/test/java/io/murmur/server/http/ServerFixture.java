@@ -28,7 +28,10 @@ public final class ServerFixture implements AutoCloseable {
     private final Users users;
     private volatile @Nullable PlanService plans;
 
-    /// @param configured users beside the default one, which may do everything unless it is among them
+    /// Creates the fixture.
+    ///
+    /// @param configured the users in addition to the default user. The default user has all permissions unless it
+    ///     is listed here.
     public ServerFixture(ConfiguredUser... configured) {
         try {
             users = TestUsers.of(List.of(configured));
@@ -53,12 +56,12 @@ public final class ServerFixture implements AutoCloseable {
         return server;
     }
 
-    /// What `/plan` asks from now on.
+    /// Sets the service that `/plan` calls.
     public void plans(PlanService service) {
         plans = service;
     }
 
-    /// Handshakes that failed.
+    /// Returns the number of failed TLS handshakes.
     long refusedHandshakes() {
         return Objects.requireNonNull(users.audit().counts().get("tls")).getAsLong();
     }

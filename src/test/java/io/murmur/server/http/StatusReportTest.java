@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/// Content of the status document, and its compatibility with other versions.
+/// Tests the content of the status document and its compatibility with other versions.
 final class StatusReportTest {
 
     private final FakeNodeView view = new FakeNodeView(1);

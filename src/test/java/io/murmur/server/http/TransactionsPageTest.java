@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The guards of `/transactions`, and the summary in `/status`.
+/// Tests the request checks of `/transactions`, and the summary of blocked transactions in `/status`.
 final class TransactionsPageTest {
 
     private final FakeNodeView view = new FakeNodeView(0);

@@ -12,7 +12,7 @@ import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.SafeEncoder;
 
-/// Bit commands answer as Redis 7.0 does. The expected answers in the tables come from it.
+/// Tests that bit commands reply as Redis 7.0 does. The expected replies in the tables come from Redis.
 class BitCommandsTest {
 
     private static String answer(String command) throws Exception {
@@ -93,7 +93,7 @@ class BitCommandsTest {
         assertEquals(complaint, answer(command));
     }
 
-    /// A HyperLogLog has the bytes that Redis stores: `HYLL`, then the registers.
+    /// A HyperLogLog has the same bytes as in Redis: `HYLL`, followed by the registers.
     @Test
     void readsTheBitsOfAHyperLogLog() throws Exception {
         assertEquals("1", answer("GETBIT h 1"));

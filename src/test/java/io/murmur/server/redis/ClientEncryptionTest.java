@@ -22,7 +22,7 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Who gets in, and that those who do not disturb nobody.
+/// Tests which clients a TLS port accepts, and that rejected clients do not affect other connections.
 final class ClientEncryptionTest {
 
     @TempDir
@@ -54,7 +54,7 @@ final class ClientEncryptionTest {
                 RawClient plain = server.fixture().connect()) {
             assertEquals("PONG", neighbour.ask("PING"));
             plain.send(RawClient.command(List.of("AUTH", "secret")));
-            // The alert is no RESP.
+            // The server sends only a short TLS alert, which is not a RESP reply.
             assertTrue(plain.socket().getInputStream().readAllBytes().length < 10);
             assertEquals(1, server.refused());
             assertEquals("PONG", neighbour.ask("PING"));

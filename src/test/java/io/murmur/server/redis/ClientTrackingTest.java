@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `CLIENT TRACKING` as the clients of one server see it.
+/// Tests `CLIENT TRACKING` as the clients of one server see it.
 final class ClientTrackingTest {
 
     private final Path folder;

@@ -33,8 +33,8 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.params.RestoreParams;
 import redis.clients.jedis.resps.Tuple;
 
-/// `COPY`, `RENAME`, `DUMP` and `RESTORE` keep type, value and expiry of a key. A command that fails halfway
-/// says what remains.
+/// Tests that `COPY`, `RENAME`, `DUMP` and `RESTORE` keep the type, value and expiry time of a key. If a command
+/// fails halfway, its error must describe the remaining state.
 class CopyCommandsTest {
 
     private static final List<String> TYPES = List.of("text", "number", "seen", "set", "hash", "sorted");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Numbered databases: each has keys of its own for every command, on the port that looks like a single server.
+/// Tests numbered databases on the plain port. Every command must see only the keys of the selected database.
 class DatabasesTest {
 
     private ServerFixture fixture;

@@ -24,7 +24,7 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisCluster;
 
-/// Runs real clients with certificates against three servers that take only encrypted connections.
+/// Runs real clients with certificates against three servers that accept only encrypted connections.
 final class EncryptedClientLibrariesTest {
 
     private static final int KEYS = 100;

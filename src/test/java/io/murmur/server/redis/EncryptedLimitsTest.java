@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// The limits of connections hold for encrypted ones, too.
+/// Tests that the connection limits also apply to encrypted connections.
 final class EncryptedLimitsTest {
 
     private static final int WRITES = 20_000;

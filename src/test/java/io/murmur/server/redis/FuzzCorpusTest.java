@@ -15,11 +15,11 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Replays inputs that fuzzing has found, to the decoder and to a server. Also checks that the fuzz target
-/// notices an internal error.
+/// Replays inputs found by fuzzing against the decoder and against a server. Also checks that the fuzz target detects
+/// an internal error.
 class FuzzCorpusTest {
 
-    /// Reads the inputs for `target`, one in Base64 on each line.
+    /// Reads the inputs for `target`. Each line of the file is one input in Base64.
     private static List<byte[]> inputs(String target) throws IOException {
         return Files.readAllLines(Path.of("src/test/resources/fuzz", target + ".txt")).stream()
                 .filter(line -> !line.startsWith("#"))

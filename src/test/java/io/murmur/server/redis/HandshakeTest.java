@@ -16,12 +16,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Replays what client libraries send when they connect, and compares the replies.
+/// Replays the commands that client libraries send when they connect, and compares the replies.
 ///
-/// A transcript has lines `> WORD WORD...` (sent as one array; `''` is an empty word), `>> raw` (sent as it is,
-/// with `\r\n` spelled out), `< answer` (as [ReplyReader] shows it, a pattern; `\n` for a line break), `!` (the
-/// server closes), `+` (another connection), and comments. Lines `>` that follow each other are sent in one piece.
-/// Those whose comment says so were recorded by `load-tests/run clients --record`.
+/// Besides comments, a transcript has these kinds of lines:
+///
+/// - `> WORD WORD...` is sent as one array. `''` is an empty word. Consecutive `>` lines are sent together.
+/// - `>> raw` is sent unchanged, with `\r\n` spelled out.
+/// - `< reply` is a pattern for the expected reply, in the format of [ReplyReader]. `\n` stands for a line break.
+/// - `!` means that the server closes the connection.
+/// - `+` opens another connection.
+///
+/// Some transcripts were recorded by `load-tests/run clients --record`. A comment in the transcript says so.
 class HandshakeTest {
 
     private static final Path TRANSCRIPTS = Path.of("src", "test", "resources", "scenarios", "redis");

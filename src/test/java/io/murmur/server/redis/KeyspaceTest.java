@@ -23,8 +23,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/// Commands on all keys. At the single port they cover the whole keyspace, at the cluster port the part that
-/// this node lists.
+/// Tests commands that work on all keys. On the plain port they cover the whole keyspace. On the cluster port they
+/// cover only this node's part.
 class KeyspaceTest {
 
     private static final int KEYS = 700;
@@ -52,7 +52,7 @@ class KeyspaceTest {
         return words;
     }
 
-    /// Clients send `INFO` whenever they connect, and dashboards every second.
+    /// Clients send `INFO` whenever they connect, and dashboards send it every second.
     @Test
     void infoReadsLargeValuesOnlyOnce() throws IOException {
         MemoryOperations memory = ServerFixture.memory();
@@ -74,8 +74,8 @@ class KeyspaceTest {
         }
     }
 
-    /// A load balancer may send each command to another node. So the three nodes are asked in turn, and one of
-    /// them is unreachable for every fourth page.
+    /// A load balancer may send each command to a different node. This test therefore sends requests to the three
+    /// nodes in turn, and one node is unreachable for every fourth page.
     @Test
     void scanCanContinueOnAnyNode() throws IOException {
         try (ServerFixture fixture = filled(ServerFixture.memory());
@@ -171,8 +171,8 @@ class KeyspaceTest {
         }
     }
 
-    /// A write that the command has not read must survive it. Here a write arrives between the read of its key
-    /// and the delete.
+    /// A flush must not delete a write that it has not read. Here a write arrives after the flush has read the key
+    /// and before it deletes the key.
     @Test
     void flushKeepsConcurrentWrites() throws IOException {
         MemoryOperations memory = ServerFixture.memory();

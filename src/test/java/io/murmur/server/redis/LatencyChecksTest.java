@@ -22,12 +22,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `KV.DELAYS`, `SLOWLOG` and `LATENCY`, over operations that report a latency breakdown.
+/// Tests `KV.DELAYS`, `SLOWLOG` and `LATENCY` with operations that report a latency breakdown.
 class LatencyChecksTest {
 
     private static final NodeId OTHER = new NodeId(0xB);
 
-    /// Each operation takes 40 us on the network to another node, waits 30 us there and is processed for 20 us.
+    /// Returns operations that each report 40 us on the network to another node, 30 us of waiting there, and 20 us
+    /// of processing.
     private static ClientOperations reporting(AtomicBoolean detailed) {
         MemoryOperations memory = ServerFixture.memory();
         return (operation, timeoutMillis, receiver) -> {

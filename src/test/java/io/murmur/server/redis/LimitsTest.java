@@ -31,7 +31,8 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/// Limits on what one client can cost the server. A client that reaches them must not harm other connections.
+/// Tests the limits on the resources that one client can use. A client that reaches a limit must not harm other
+/// connections.
 class LimitsTest {
 
     private static final RedisServerSettings.Pipeline TIGHT =
@@ -202,7 +203,7 @@ class LimitsTest {
         }
     }
 
-    /// Coordinator threads may deliver many answers before the thread of the connection handles the first one.
+    /// Coordinator threads may deliver many replies before the connection's thread handles the first one.
     @Test
     void refusesAnswersThatExceedMemoryBudget() throws IOException {
         int reads = 12;
@@ -211,7 +212,7 @@ class LimitsTest {
             held.submit(operation, timeoutMillis, receiver);
             if (held.waiting() == reads) {
                 while (held.releaseOldest()) {
-                    // Answer all reads at once.
+                    // Complete all reads at once.
                 }
             }
         };
@@ -285,7 +286,7 @@ class LimitsTest {
         }
     }
 
-    /// Many clients send a whole pipeline before they read. Here neither requests nor answers fit into the
+    /// Many clients send a whole pipeline before they read. Here neither the requests nor the replies fit into the
     /// socket buffers.
     @Test
     void servesClientsThatSendAllBeforeReading() throws IOException {

@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The default limits on the number of arguments of one command.
+/// Tests the default limits on the number of arguments of one command.
 final class ManyArgumentsTest {
 
-    /// These words, followed by one argument many times.
+    /// Returns `words`, followed by `count` copies of `argument`.
     private static String[] repeating(String argument, int count, String... words) {
         return Stream.concat(Stream.of(words), Collections.nCopies(count, argument).stream())
                 .toArray(String[]::new);
@@ -24,7 +24,7 @@ final class ManyArgumentsTest {
 
     @Test
     void limitDependsOnHeapSize() {
-        // What the JVM reports for heaps of 192 MiB and 768 MiB.
+        // These are the sizes that the JVM reports for heaps of 192 MiB and 768 MiB.
         assertEquals(new ArgumentLimit(262_144, 65_536), ArgumentLimit.inHeapOf(194_641_920));
         assertEquals(new ArgumentLimit(1_048_576, 65_536), ArgumentLimit.inHeapOf(778_502_144));
         assertEquals(new ArgumentLimit(1_048_576, 65_536), ArgumentLimit.inHeapOf(1L << 40));

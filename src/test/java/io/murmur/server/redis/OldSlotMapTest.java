@@ -15,7 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Clients whose slot map is from the time when the third of three nodes was away, and so ask only the other two.
+/// Tests clients with an outdated slot map. The map is from a time when the third of three nodes was unreachable, so
+/// the clients contact only the other two nodes.
 class OldSlotMapTest {
 
     private static final int KEYS = 200;

@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// One connection behaves as if its commands ran one after the other, though their outcomes arrive in any order
-/// from other threads.
+/// Tests that a connection behaves as if its commands ran one after the other, although their results arrive from
+/// other threads in any order.
 class PipelineOrderTest {
 
     @Test
@@ -105,7 +105,7 @@ class PipelineOrderTest {
                     + RawClient.command(List.of("GET", "k")).repeat(2)
                     + RawClient.command(List.of("GET", "other")));
             ServerFixture.await(() -> held.waiting() == 4, "three reads of k and one of other");
-            // Release these four only: the write may start while the last of them are still held.
+            // Release only these four operations. The write may start while the last of them are still held.
             for (int i = 0; i < 4; i++) {
                 assertTrue(held.releaseOldest());
             }
@@ -115,7 +115,7 @@ class PipelineOrderTest {
         }
     }
 
-    /// Releases held operations in random order, in a thread of its own.
+    /// Releases held operations in random order, on its own thread.
     private static final class Releaser implements AutoCloseable {
 
         private final AtomicBoolean stops = new AtomicBoolean();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Publish and subscribe as clients of one server see it.
+/// Tests publish and subscribe as the clients of one server see it.
 class PubSubTest {
 
     private static ServerFixture server() throws IOException {
@@ -52,7 +52,7 @@ class PubSubTest {
                 RawClient sender = clients.get(line.charAt(0) - '0');
                 sender.send(line.substring(2) + "\r\n");
                 List<String> answers = unread(sender);
-                // It is confirmed when all earlier events are in their mailboxes.
+                // The server confirms this command only when all earlier events are in the subscribers' mailboxes.
                 pacer.ask("UNSUBSCRIBE");
                 heard.add(line + " " + answers + unread(first) + unread(second));
             }

@@ -19,7 +19,7 @@ import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/// `SCAN` lists every key once over all nodes, for any page size and while nodes become unreachable.
+/// Tests that `SCAN` on all nodes lists every key once, for any page size and while nodes become unreachable.
 class ScanTest {
 
     private static final int KEYS = 700;
@@ -69,8 +69,8 @@ class ScanTest {
         }
     }
 
-    /// A client that turns to another port in the middle of a scan, because of a load balancer or since its node
-    /// died, gets every key: what the ports list differs.
+    /// A client may switch to another port in the middle of a scan, because of a load balancer or because its node
+    /// died. The client must still get every key, although the ports list different keys.
     @Test
     void listsEveryKeyWhereverScanIsContinued() throws IOException {
         try (ServerFixture fixture = filled()) {
@@ -104,8 +104,8 @@ class ScanTest {
         return seen.size();
     }
 
-    /// A node takes over slots of another one, or gives them back. A scan lists the same keys to its end: else a
-    /// client that scans one node after the other would miss some.
+    /// A node takes over slots of another node, or gives them back. A scan must cover the same keys until it ends.
+    /// Otherwise a client that scans one node after the other would miss some keys.
     @Test
     void scanKeepsItsShareWhileNodesComeAndGo() throws IOException {
         for (List<Integer> atFirst : List.of(List.<Integer>of(), List.of(2), List.of(1))) {
@@ -187,7 +187,8 @@ class ScanTest {
         }
     }
 
-    /// phpredis 5.3 sends no `HELLO`, and does not read an error of `SCAN`: later answers would go to wrong commands.
+    /// phpredis 5.3 sends no `HELLO` and does not read an error reply to `SCAN`. After such an error it would match
+    /// later replies to the wrong commands.
     @Test
     void clientThatMayNotReadErrorsGetsEmptyPage() throws IOException {
         MemoryOperations memory = ServerFixture.memory();
@@ -208,8 +209,8 @@ class ScanTest {
         }
     }
 
-    /// Keys may have hashes that agree in all bits a cursor holds. `SCAN` must neither skip them nor list them
-    /// for ever. Here one partition lists 40 such keys.
+    /// The hashes of several keys may be equal in all the bits that a cursor holds. `SCAN` must neither skip such
+    /// keys nor list them forever. Here one partition has 40 such keys.
     @Test
     void advancesPastKeysWithSameHash() throws IOException {
         List<Key> keys = new ArrayList<>();
@@ -260,7 +261,7 @@ class ScanTest {
         return keys;
     }
 
-    /// Adds the keys of `["cursor", ["key", ...]]` and returns the cursor.
+    /// Adds the keys of the reply `["cursor", ["key", ...]]` to `keys`, and returns the cursor.
     private static String addPage(Collection<String> keys, String shown) {
         String[] words = shown.split("[\\[\\]\", ]+", -1);
         for (int i = 2; i < words.length - 1; i++) {

@@ -16,17 +16,20 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The target of `load-tests/run fuzz door`: feeds bytes to a server over a store in memory. Replies must be
-/// well-formed and no internal errors, and the server must not close a connection without a reason. A second
-/// client must be served all the while.
+/// The fuzz target of `load-tests/run fuzz door`. It sends bytes to a server that has an in-memory store.
+///
+/// Replies must be well-formed and must not be internal errors. The server must not close a connection without a
+/// reason, and it must keep serving a second client.
 public final class ServerFuzz implements AutoCloseable {
 
-    /// After this many inputs a new store is used, since the keys of hours would fill the memory.
+    /// The number of inputs after which the store is replaced. Otherwise hours of fuzzing would fill the memory
+    /// with keys.
     private static final int INPUTS_PER_STORE = 20_000;
 
     private static final RedisServerSettings SETTINGS = RedisServerSettings.loopback();
     private static final String END = "the end of the requests";
-    /// `RESET` comes first, since an input may have switched replies off or begun a transaction.
+    /// The commands that mark the end of an input. `RESET` comes first, because the input may have switched replies
+    /// off or begun a transaction.
     private static final String ASK_FOR_END =
             RawClient.command(List.of("RESET")) + RawClient.command(List.of("ECHO", END));
 
@@ -41,13 +44,13 @@ public final class ServerFuzz implements AutoCloseable {
         neighbour = servers.connect();
     }
 
-    /// Called by Jazzer first. Instrumenting the server's classes would otherwise count as the time of the first
-    /// input.
+    /// Warms up the server. Jazzer calls this method first. Without it, the time for instrumenting the server's
+    /// classes would count towards the first input.
     public static void fuzzerInitialize() throws IOException {
         fuzzerTestOneInput(new byte[0]);
     }
 
-    /// Called by Jazzer, in one thread.
+    /// Runs one input. Jazzer calls this method from a single thread.
     public static void fuzzerTestOneInput(byte[] input) throws IOException {
         if (current == null) {
             current = new ServerFuzz(ServerFixture.memory());
@@ -72,7 +75,7 @@ public final class ServerFuzz implements AutoCloseable {
             }
             out.write(input, complete, input.length - complete);
         } catch (SocketException _) {
-            // Closed by the server while this client still wrote.
+            // The server closed the connection while this client was still writing.
         }
         askNeighbour(input);
     }

@@ -13,8 +13,8 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// `KV.SESSION`: what a session remembers, what it sends with each operation, and how another connection
-/// continues it.
+/// Tests `KV.SESSION`: the versions that a session records and sends with each operation, and how another connection
+/// continues the session.
 class SessionCommandsTest {
 
     private static boolean isInSession(ClientOperation operation, boolean hasSeen) {

@@ -13,8 +13,8 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The port that looks like a single Redis server: what clients check there, and what it shares with the
-/// cluster port.
+/// Tests the plain port, which looks like a single Redis server. Covers the replies that clients check there, and the
+/// state that the port shares with the cluster port.
 class SinglePortTest {
 
     private static final String NO_CLUSTER = "-ERR This instance has cluster support disabled";

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Requests that a client has sent are carried out, however it ends the connection.
+/// Tests that the server executes the requests that a client has sent, no matter how the client ends the connection.
 class StreamEndTest {
 
     private static final int WRITES = 20_000;
@@ -57,8 +57,8 @@ class StreamEndTest {
         }
     }
 
-    /// The client closes its socket before it reads. So the first answers reset the connection while some
-    /// writes are unread. All writes fit into the socket buffers.
+    /// The client closes its socket without reading. The first replies therefore reset the connection while the
+    /// server has not yet read all writes. All writes fit into the socket buffers.
     @Test
     void readsRemainingRequestsAfterConnectionReset() throws IOException {
         int writes = 2_000;

@@ -16,7 +16,7 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/// A Redis server with a certificate of its own, and clients for it.
+/// A Redis server with its own certificate. Also creates TLS clients for that server.
 final class TlsServer implements AutoCloseable {
 
     private final TestCertificates files;
@@ -51,7 +51,7 @@ final class TlsServer implements AutoCloseable {
         return connect(SslContextBuilder.forClient());
     }
 
-    /// Connects with the certificate in `own`, whatever is wrong with it.
+    /// Connects with the certificate in `own`, even if the certificate is invalid.
     RawClient connect(TlsFiles own) throws IOException {
         return connect(SslContextBuilder.forClient()
                 .keyManager(
@@ -69,7 +69,7 @@ final class TlsServer implements AutoCloseable {
                 .createSocket(InetAddress.getLoopbackAddress(), fixture.port()));
     }
 
-    /// Handshakes that failed.
+    /// Returns the number of failed TLS handshakes.
     long refused() {
         return Objects.requireNonNull(fixture.users().audit().counts().get("tls"))
                 .getAsLong();

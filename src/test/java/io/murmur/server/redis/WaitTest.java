@@ -23,7 +23,8 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `WAIT`: for which partitions it asks replicas, and how it counts their answers. Each key has three replicas.
+/// Tests for which partitions `WAIT` queries the replicas, and how it counts their replies. Each key has three
+/// replicas.
 class WaitTest {
 
     private final Set<Integer> asked = new ConcurrentSkipListSet<>();
@@ -33,7 +34,7 @@ class WaitTest {
         return ServerFixture.PARTITIONS.of(Key.of(key));
     }
 
-    /// Makes `replicas` replicas hold what was written, and forgets which partitions were asked for.
+    /// Sets the number of replicas that confirm the writes, and clears the record of queried partitions.
     private void hold(int replicas) {
         asked.clear();
         operations.hold(confirm -> {
@@ -98,7 +99,7 @@ class WaitTest {
         }
     }
 
-    /// Replicas are asked again only if the command wants more of them than have confirmed.
+    /// The replicas are queried again only if the command requires more replicas than have already confirmed.
     @Test
     void answersSmallestCountOfAllPartitions() throws IOException {
         try (ServerFixture fixture = threeServers(operations);

@@ -17,7 +17,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The reply of `KV.TOPOLOGY`, on which client libraries depend.
+/// Tests the reply of `KV.TOPOLOGY`, on which client libraries depend.
 final class TopologyCommandTest {
 
     private static final NodeId A = new NodeId(7);

@@ -13,7 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// The format of session tokens never changes. Damaged tokens and those of other clusters are refused.
+/// Tests that the format of session tokens does not change, and that damaged tokens and tokens of other clusters are
+/// rejected.
 class SessionTokenTest {
 
     private static final String CLUSTER = "0123456789abcdef0123456789abcdef";

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/// What node A covers for clients, while time passes and the slots of four partitions change hands.
+/// Tests which slots node A covers for its clients while time passes and the slots of four partitions move between
+/// nodes.
 class OldMapsTest {
 
     private static final NodeId A = new NodeId(1);
@@ -38,7 +39,7 @@ class OldMapsTest {
         return new MapReader("host", ++nanos);
     }
 
-    /// With one leader for all keys, only a client with an old map comes to another node.
+    /// When one leader has all keys, only a client with an outdated slot map contacts another node.
     @Test
     void nodeWithoutSlotsCoversThoseThatItHad() {
         List<List<NodeId>> together = Collections.nCopies(4, AT_B);

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// Which node lists which keys while clients change to another order of replicas.
+/// Tests which node lists which keys while clients switch to another order of replicas.
 class ShownClusterTest {
 
     private static final List<NodeId> NODES = List.of(new NodeId(1), new NodeId(2), new NodeId(3));

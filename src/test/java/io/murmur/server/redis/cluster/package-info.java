@@ -1,4 +1,4 @@
-/// Tests of what clients see of the cluster.
+/// Tests of the view of the cluster that clients get.
 @NullMarked
 package io.murmur.server.redis.cluster;
 

@@ -12,10 +12,11 @@ import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/// Cursors of `HSCAN`, `SSCAN` and `ZSCAN`, as clients of any language handle them.
+/// Tests that the cursors of `HSCAN`, `SSCAN` and `ZSCAN` work with clients in any language.
 class ElementCursorTest {
 
-    /// Some clients keep numbers as floating point, which has 53 bits. They must still get every element once.
+    /// Some clients store numbers as floating point, with 53 bits of precision. These clients must still get every
+    /// element once.
     @Test
     void survivesClientsWith53BitNumbers() {
         for (int seed = 0; seed < 20; seed++) {

@@ -12,7 +12,8 @@ import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.Test;
 
-/// The pages of a collection list every element, for any page size and while elements are added and removed.
+/// Tests that the pages of a collection list every element, for any page size and while elements are added and
+/// removed.
 class ElementPageTest {
 
     private static Set<Value> names(int count) {
@@ -41,8 +42,8 @@ class ElementPageTest {
         assertEquals(new ElementPage(List.of(), 0), ElementPage.of(names(0), 0, 10));
     }
 
-    /// An element that exists all the time must be listed exactly once, though others are added and removed
-    /// between pages.
+    /// An element that exists during the whole scan must be listed exactly once, even if other elements are added
+    /// and removed between pages.
     @Test
     void listsStableElementsOnceDuringChanges() {
         for (int seed = 0; seed < 20; seed++) {

@@ -10,8 +10,9 @@ import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// Runs random schedules. Writes of a key run alone and in order, reads of a key only beside other reads. The
-/// number of operations under way never exceeds the limit, and all of them finish.
+/// Tests [KeyOrder] with random schedules. The writes of a key must run one at a time and in order. A read may
+/// overlap only with other reads of its key. The number of operations in flight must never exceed the limit, and all
+/// operations must finish.
 class KeyOrderTest {
 
     @Test
@@ -62,7 +63,8 @@ class KeyOrderTest {
             return new Step(admitted.size(), key, random.nextBoolean());
         }
 
-        /// Checks that every earlier operation on the same key has finished, except reads beside a read.
+        /// Checks that every earlier operation on the same key has finished. A read may overlap with earlier
+        /// reads.
         private void check(Step begun) {
             assertTrue(underWay.size() <= inFlightMax);
             for (Step earlier : admitted.subList(0, admitted.indexOf(begun))) {

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Large arguments are read one after the other, as far as the heap has room.
+/// Tests that large arguments are read one after the other, as far as the heap has space for them.
 class LargeArgumentsTest {
 
     private static final int LARGE = RequestDecoder.LARGE_BYTES + 1;
@@ -39,7 +39,7 @@ class LargeArgumentsTest {
         var _ = channel.close();
     }
 
-    /// Creates a connection that has announced an `ECHO` with an argument of so many bytes.
+    /// Creates a connection that has announced an `ECHO` whose argument has the given number of bytes.
     private InputBuffer announcing(int bytes) {
         InputBuffer input =
                 new InputBuffer(LIMITS, () -> false, large, new ConnectionLoop(channel), advanced::incrementAndGet);
@@ -143,7 +143,7 @@ class LargeArgumentsTest {
         assertInstanceOf(Decoded.Complete.class, finish(both[0], LARGE));
     }
 
-    /// Small requests that follow a large one do not keep its room reserved.
+    /// Small requests that follow a large request do not keep its memory reserved.
     @Test
     void freesRoomWhenLargeRequestIsAnswered() {
         InputBuffer busy = announcing(LARGE * 2);
@@ -173,7 +173,8 @@ class LargeArgumentsTest {
     @Test
     void limitDependsOnHeapSize() {
         long room = RedisServerSettings.loopback().requestBytesMax() * 2;
-        // What the JVM reports for heaps of 128, 192, 768 and 1,536 MiB with the serial collector.
+        // These are the sizes that the JVM reports for heaps of 128, 192, 768 and 1,536 MiB with the serial
+        // collector.
         assertEquals(new ValueLimit(2 << 20, false), ValueLimit.inHeapOf(129_761_280, room));
         assertEquals(new ValueLimit(4 << 20, false), ValueLimit.inHeapOf(194_641_920, room));
         assertEquals(new ValueLimit(16 << 20, false), ValueLimit.inHeapOf(778_502_144, room));

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Which connection is closed when all connections together hold too much memory.
+/// Tests which connection is closed when all connections together hold too much memory.
 final class MemoryBudgetTest {
 
     private static final int KIB = 1024;

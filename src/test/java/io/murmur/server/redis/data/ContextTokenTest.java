@@ -18,7 +18,8 @@ import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/// The format of context tokens never changes, and damaged tokens are refused. Operation ids always rise.
+/// Tests that the format of context tokens does not change, that damaged tokens are rejected, and that operation ids
+/// always increase.
 class ContextTokenTest {
 
     private static final Key KEY = Key.of("key");
@@ -32,7 +33,7 @@ class ContextTokenTest {
         assertEquals(KNOWN, ContextToken.decode(KEY, GOLDEN.getBytes(StandardCharsets.US_ASCII)));
     }
 
-    /// The causal past of a counter holds its totals beside the version vector.
+    /// The causal past of a counter holds the counter's totals in addition to the version vector.
     @Test
     void carriesTotalsOfCounters() {
         Dot dot = new Dot(new ActorId(new NodeId(1), 2), 300);

@@ -10,7 +10,7 @@ import io.murmur.server.redis.cluster.ClusterView;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/// Expiry while two clocks are 90 s apart and either may be right.
+/// Tests expiry times when two clocks are 90 s apart and either may be right.
 class ExpiryOptionsTest {
 
     private static final long EARLIER = 1_700_000_000_000L;

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The size that is shown for a key is what its rows take on disk.
+/// Tests that the reported size of a key equals the size of its rows on disk.
 class FootprintTest {
 
     private static final long NOW = 1_790_000_000_000L;

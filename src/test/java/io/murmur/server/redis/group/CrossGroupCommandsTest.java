@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What a namespace that commits across groups refuses, and the reasons that it gives.
+/// Tests which commands a namespace with cross-group transactions rejects, and the reasons in the error messages.
 final class CrossGroupCommandsTest {
 
     /// These two keys are in different groups.
@@ -142,7 +142,7 @@ final class CrossGroupCommandsTest {
         assertReplyHas("FCALL is not supported", "EXEC");
     }
 
-    /// The limit is a third of what this server allows a command in one group.
+    /// The limit is a third of this server's limit for a command in one group.
     @Test
     void namesTheLimitOfTransactionsThatAStringExceeds() throws IOException {
         String reason =

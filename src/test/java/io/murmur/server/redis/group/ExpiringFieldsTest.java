@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Hash fields that expire, in each kind of namespace of a server with real rows and a real clock.
+/// Tests the expiry of hash fields in each kind of namespace, on a server with real storage and a real clock.
 final class ExpiringFieldsTest {
 
     private static final Namespaces NAMESPACES = new Namespaces(
@@ -112,7 +112,7 @@ final class ExpiringFieldsTest {
         assertEquals("[\"late\"]", ask("HKEYS " + key));
     }
 
-    /// With `NOLOOP` the client is not told of its own write, but it has to be told of the expiry.
+    /// With `NOLOOP` the client is not notified of its own write, but it must be notified of the expiry.
     @ParameterizedTest
     @ValueSource(strings = {"raft:h", "paxos:h"})
     void invalidatesCachesWhenAFieldExpires(String key) throws IOException {

@@ -189,7 +189,7 @@ final class GroupRouterTest {
         assertEquals("1", other.ask("DBSIZE"));
     }
 
-    /// Redis 7.2 executes the command again, too. Redis 7.0 took the key that was filled first.
+    /// Redis 7.2 also executes the blocked command again. Redis 7.0 used the key that was filled first.
     @Test
     void servesBlockedClientFromTheFirstKeyThatItNamed() throws IOException {
         client.send("BLPOP raft:a raft:b 0\r\n");
@@ -249,7 +249,7 @@ final class GroupRouterTest {
         assertEquals("1", client.ask("EXISTS", "raft:a"));
     }
 
-    /// Sends all at once, as clients do.
+    /// Sends a whole transaction in one write, as clients do, and returns the replies.
     private String transact(String... commands) throws IOException {
         return transactAt(client, commands);
     }
@@ -315,7 +315,7 @@ final class GroupRouterTest {
         assertEquals("-ERR syntax error", client.ask("SET", "raft:a", "1", "BAD"));
     }
 
-    /// Commands of one connection for several groups take effect in their order.
+    /// The commands of one connection take effect in order, even if they go to different groups.
     @Test
     void keepsOrderAcrossPartitions() throws IOException {
         StringBuilder pipeline = new StringBuilder();
@@ -382,7 +382,7 @@ final class GroupRouterTest {
         return found;
     }
 
-    /// Keys that are together have slots of the whole cluster, but are in one group.
+    /// The keys of a `together` namespace can have any slot, but they are all in one group.
     @Test
     void listsKeysOfSlot() throws IOException {
         try (RawClient ofCluster = server.connectToCluster()) {
@@ -404,7 +404,7 @@ final class GroupRouterTest {
         assertTrue(delays.contains("\"reply\", OK") && delays.contains("\"majority\""), delays);
     }
 
-    /// As Redis does: the client has read a value meanwhile, and relies on it.
+    /// Redis does the same. The client may have read the value in between and may rely on it.
     @Test
     void noticesThatWatchedKeyCameAndWent() throws IOException {
         client.ask("WATCH", "raft:a");
@@ -416,7 +416,7 @@ final class GroupRouterTest {
         assertEquals("[OK, QUEUED, [nil]]", transact("GET raft:a"));
     }
 
-    /// No command may end a node, or its leader's successors would end with it.
+    /// No command may crash a node, because each new leader would then crash too.
     @Test
     void answersWhateverPlaceIsAskedFor() throws IOException {
         String far = Long.toString(Long.MAX_VALUE);
@@ -436,7 +436,7 @@ final class GroupRouterTest {
         assertTrue(refused.startsWith("-TOOLARGE"), refused);
     }
 
-    /// The answers of the reads need not go to the log with the write behind them.
+    /// The replies to the reads need not be written to the log with the write that follows them.
     @Test
     void writesBehindManyLargeReads() throws IOException {
         assertEquals("OK", client.ask("SET", "raft:a", "v".repeat(400_000)));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A flush in a script or transaction empties its databases, or changes nothing.
+/// Tests that a flush in a script or transaction either empties its databases or changes nothing.
 class GuardedFlushTest {
 
     private static final String FLUSH = "redis.call('set', 'before', 1); return redis.pcall('flushdb')";
@@ -86,7 +86,7 @@ class GuardedFlushTest {
         assertEquals(List.of("OK", "1", "\"1\""), pipeline("EVAL \"" + FLUSH + "\" 0", "INCR n", "GET n"));
     }
 
-    /// The server of the client cannot tell what a script does from its digest.
+    /// The client's node sees only the digest of the script, so it cannot know that the script flushes.
     @Test
     void neverFlushesBehindALaterCommand() throws IOException {
         String digest = client.ask("SCRIPT", "LOAD", FLUSH).replace("\"", "");

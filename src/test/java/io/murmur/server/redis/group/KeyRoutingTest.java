@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What the router does with locks, fences and `paxos` keys.
+/// Tests how the router handles locks, fences and `paxos` keys.
 final class KeyRoutingTest {
 
     private static final Namespace PAXOS = Namespace.paxos("p", 1);

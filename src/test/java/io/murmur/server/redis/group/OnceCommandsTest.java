@@ -21,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// `KV.ONCE` with sequence numbers and for transactions, in each kind of namespace. In commands, `@` stands for the
-/// prefix of the keys and `_` for a space within an argument.
+/// Tests `KV.ONCE` with sequence numbers and with transactions, in each kind of namespace. In the commands, `@`
+/// stands for the prefix of the keys, and `_` stands for a space within an argument.
 final class OnceCommandsTest {
 
     @TempDir
@@ -226,7 +226,7 @@ final class OnceCommandsTest {
         assertReply("[\"2\", \"-2\"]", "MGET @{a} @{b}");
     }
 
-    /// The watched keys are in further groups, of which a retry knows nothing.
+    /// The watched keys are in additional groups, which a retry does not know about.
     @ParameterizedTest
     @ValueSource(strings = {"raft:", "two:", "three:"})
     void settlesATransactionWithWatchedKeys(String keys) throws IOException {
@@ -247,7 +247,7 @@ final class OnceCommandsTest {
         assertReply("[\"2\", \"-2\"]", "MGET @{a} @{b}");
     }
 
-    /// The leader first refuses such commands, and the client's node sends them again with a permit.
+    /// The leader first rejects such commands, and the client's node then sends them again with a flush permit.
     @Test
     void flushesOnce() throws IOException {
         server.close();

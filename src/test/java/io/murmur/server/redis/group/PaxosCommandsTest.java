@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A server whose only namespace uses `paxos`. [KeyRoutingTest] has the commands on several keys.
+/// Tests a server whose only namespace uses `paxos`. [KeyRoutingTest] covers the commands on several keys.
 final class PaxosCommandsTest {
 
     private static final int KEYS = 120;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// Cursors of `SCAN`, as clients of any language handle them.
+/// Tests that the cursors of `SCAN` work with clients in any language.
 class ScanCursorTest {
 
     private static final int TRIES = 100_000;
@@ -22,8 +22,8 @@ class ScanCursorTest {
             new SlotShare(16, 3),
             new SlotShare(7, 1023));
 
-    /// Some clients keep numbers as floating point, which has 53 bits. They must give back the cursor they were
-    /// given.
+    /// Some clients store numbers as floating point, with 53 bits of precision. A cursor must survive that
+    /// conversion unchanged.
     @Test
     void survivesClientsWith53BitNumbers() {
         Random random = new Random(1);
@@ -56,7 +56,8 @@ class ScanCursorTest {
         }
     }
 
-    /// Cursors of the first release have 14 bits of slot and 50 bits of hash, later ones a bit in front and 38.
+    /// The cursors of the first release have 14 bits of slot and 50 bits of hash. The cursors of later releases
+    /// have one leading bit and 38 bits of hash.
     @Test
     void acceptsCursorsOfEarlierVersions() {
         Random random = new Random(3);
@@ -70,8 +71,8 @@ class ScanCursorTest {
         }
     }
 
-    /// The release before this one reads the cursor of a share as 14 bits of slot and 50 bits of hash. During a rolling
-    /// upgrade it must not take that for a place behind the real one.
+    /// The previous release reads the cursor of a [SlotShare] as 14 bits of slot and 50 bits of hash. During a
+    /// rolling upgrade, the position that it reads must not be later than the real position.
     @Test
     void isNotBehindForEarlierVersions() {
         Random random = new Random(4);

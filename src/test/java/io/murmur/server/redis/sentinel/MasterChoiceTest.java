@@ -11,7 +11,7 @@ import io.murmur.server.redis.cluster.Topology;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Which node is the master, and when clients are told, in virtual time.
+/// Tests which node is chosen as the master and when clients are notified. The tests use virtual time.
 final class MasterChoiceTest {
 
     private static final Topology.Member A = member(1, true, true);
@@ -63,7 +63,8 @@ final class MasterChoiceTest {
         assertEquals(new MasterChoice.Switch(B, A), choice.takeSwitch(LATER));
     }
 
-    /// A restarted node names itself before the others do. Jedis follows it, and learns of its loss only from them.
+    /// A restarted node reports itself as the master before the other nodes do. Jedis switches to that node, and
+    /// only the other nodes can notify Jedis when it fails.
     @Test
     void announcesTheMasterAgainWhenAnotherNodeIsLost() {
         look(0, B, C);

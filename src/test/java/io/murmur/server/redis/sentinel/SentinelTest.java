@@ -25,7 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisSentinelClient;
 
-/// `SENTINEL` and `ROLE` on three servers that share one store in memory. Server 0 is the preferred one.
+/// Tests `SENTINEL` and `ROLE` on three servers that share one in-memory store. Server 0 is the preferred master.
 @Execution(ExecutionMode.CONCURRENT)
 final class SentinelTest {
 
@@ -127,8 +127,8 @@ final class SentinelTest {
         }
     }
 
-    /// Server 1 has Sentinel clients, and server 0 has none. Server 0 is cut off first, so its turn has passed when
-    /// server 1 closes the connection.
+    /// Server 1 has Sentinel clients, and server 0 has none. Server 0 is isolated first. If it closed connections,
+    /// it would have done so by the time server 1 does.
     @Test
     void closesOnlyDataConnectionsOfThePlainPortAndOnlyWithSentinelClients() throws IOException {
         try (RawClient untouched = new RawClient(port(0));
@@ -148,7 +148,7 @@ final class SentinelTest {
         }
     }
 
-    /// Lettuce asks only the first sentinel that accepts its connection, and only when it connects.
+    /// Lettuce queries only the first sentinel that accepts its connection, and only when it connects.
     @Test
     void lettuceLeavesAMasterThatIsCutOff() {
         RedisURI sentinels = RedisURI.Builder.sentinel(HOST, port(0), "mymaster")
@@ -168,7 +168,7 @@ final class SentinelTest {
         }
     }
 
-    /// Jedis asks once, and then relies on announcements.
+    /// Jedis queries the master once, and then relies on announcements.
     @Test
     void jedisFollowsAnnouncements() {
         Set<HostAndPort> sentinels = Set.of(new HostAndPort(HOST, port(1)), new HostAndPort(HOST, port(2)));

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// Which texts are scores, how scores are stored and how they are ordered.
+/// Tests how scores are parsed, stored and ordered.
 class ScoreTest {
 
     private static double parse(String text) {

@@ -23,11 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The figures of `INFO` and `CLIENT LIST`, in each kind of namespace.
+/// Tests the statistics of `INFO` and `CLIENT LIST` in each kind of namespace.
 final class InfoFiguresTest {
 
-    /// Hits, misses and the command, as Redis 7.2 counts them, except that it also counts the keys that `SCAN`
-    /// filters by type. `@` stands for the prefix of the keys.
+    /// The expected hits and misses of each command. Redis 7.2 counts the same, except that it also counts the keys
+    /// that `SCAN` filters by type. `@` stands for the prefix of the keys.
     private static final String LOOKUPS = """
         0 0 SET @text 1
         0 0 HSET @hash a 1

@@ -1,4 +1,4 @@
-/// Tests of the figures in `INFO` and `CLIENT LIST`.
+/// Tests of the statistics in `INFO` and `CLIENT LIST`.
 @NullMarked
 package io.murmur.server.redis.statistics;
 

@@ -45,7 +45,7 @@ final class CommandSamplerTest {
         commands = Users.readCommands();
     }
 
-    /// Returns whether the command was sampled.
+    /// Finishes a command, and returns whether it was sampled.
     private boolean finish(long nowNanos, long networkSeconds, String... words) {
         int weight = sampler.draw(nowNanos);
         if (weight > 0) {

@@ -19,15 +19,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Compares the rights that each served command needs with those of a real Redis. Every argument in turn is named so
-/// that the user may only read it, only write it, do each by another rule, or not use it. So the test also finds a
-/// key that Murmur does not take for one.
+/// Compares the permissions that each supported command needs with those that it needs in a real Redis.
+///
+/// Each argument in turn gets a name that the user may only read, may only write, may read and write through two
+/// separate rules, or may not use at all. The test therefore also finds arguments that Murmur fails to treat as keys.
 final class KeyRightsTest {
 
     private static final String USER = "ACL SETUSER u on +@all &* ~k* %R~r* %W~w* %R~s* %W~s?*";
     private static final List<String> PREFIXES = List.of("r", "w", "s", "n");
 
-    /// Commands whose keys or rights depend on other arguments. Each `k` is varied.
+    /// Commands whose keys or permissions depend on other arguments. The test varies each `k`.
     private static final List<String> WITH_OPTIONS = List.of("""
         SET k k, SET k GET, SET k k GET, SET k k nx get, SET k k GET EX 1, SET k k XX, SET k k KEEPTTL,
         BITFIELD k, BITFIELD k GET u8 0, BITFIELD k get u8 0 overflow sat GET u8 8, BITFIELD k SET u8 0 1,
@@ -77,7 +78,8 @@ final class KeyRightsTest {
         }
     }
 
-    /// For Murmur's own commands and those of later versions: a command of Redis 7.2 that needs the same rights.
+    /// Returns a Redis 7.2 command that needs the same permissions as `line`. This is needed for Murmur's own
+    /// commands and for commands of later Redis versions.
     private static String equivalentOf(String line) {
         String[] words = line.split(" ", -1);
         String name = switch (words[0]) {

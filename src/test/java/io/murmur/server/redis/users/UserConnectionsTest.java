@@ -23,7 +23,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisCluster;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
 
-/// Users on several connections at a time, some of them of client libraries.
+/// Tests users that have several connections at a time. Some of the connections use client libraries.
 class UserConnectionsTest {
 
     private static final String WRONG = "-WRONGPASS invalid username-password pair or user is disabled.";
@@ -96,7 +96,8 @@ class UserConnectionsTest {
         }
     }
 
-    /// Who may not do anything cannot take up memory either. Behind a right password there is no such limit.
+    /// A client that has not logged in must not be able to use up memory. The limit does not apply to requests that
+    /// follow a correct password.
     @Test
     void takesNoLargeRequestsBeforeTheLogin() throws IOException {
         root.ask("ACL", "SETUSER", "default", ">root");
@@ -118,7 +119,7 @@ class UserConnectionsTest {
         }
     }
 
-    /// Nothing that a client sends behind its password is carried out as another user.
+    /// The commands that a client sends after its password must never be executed as another user.
     @Test
     void carriesOutWhatFollowsAPasswordAsThatUser() throws IOException {
         try (RawClient client = fixture.connect()) {

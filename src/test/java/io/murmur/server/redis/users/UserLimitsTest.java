@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// How much a user may take up. Others are not affected.
+/// Tests the resource limits of a user. A user who reaches a limit must not affect other users.
 class UserLimitsTest {
 
     private final HeldOperations held = new HeldOperations(ServerFixture.memory());

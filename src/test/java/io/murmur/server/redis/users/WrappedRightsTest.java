@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The rights on keys also hold in transactions, scripts and wrappers. In commands, `$` stands for the prefix of the
-/// keys. The user may only write `$w`, and only read `$r`.
+/// Tests that key permissions also apply in transactions, scripts and wrapper commands. In the commands, `$` stands
+/// for the prefix of the keys. The user may only write `$w`, and only read `$r`.
 final class WrappedRightsTest {
 
     private static final List<String> READS =
@@ -57,7 +57,7 @@ final class WrappedRightsTest {
         server.close();
     }
 
-    /// Each `#` becomes a new operation id.
+    /// Sends a command and returns the reply. Each `#` in the command is replaced by a new operation id.
     private String ask(RawClient client, String line) throws IOException {
         return client.ask(
                 line.replace("$", namespace + ":{t}").replace("#", "id" + ++ids).split(" ", -1));
